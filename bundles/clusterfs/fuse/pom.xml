@@ -20,6 +20,11 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

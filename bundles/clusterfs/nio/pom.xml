@@ -19,7 +19,7 @@
     <!-- The rules of the tree without its cluster, for tests. -->
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.clusterfs</artifactId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

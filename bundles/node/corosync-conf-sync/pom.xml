@@ -38,5 +38,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.support</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

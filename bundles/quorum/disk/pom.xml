@@ -48,9 +48,5 @@
       <artifactId>org.apache.felix.configadmin</artifactId>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.support</artifactId>
-    </dependency>
   </dependencies>
 </project>

@@ -26,5 +26,9 @@
       <artifactId>assertj-core</artifactId>
       <scope>compile</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.clusterfs</artifactId>
+    </dependency>
   </dependencies>
 </project>

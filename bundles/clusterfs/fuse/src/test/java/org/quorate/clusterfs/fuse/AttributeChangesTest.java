@@ -16,14 +16,14 @@ class AttributeChangesTest {
     @BeforeEach
     void aFile() {
         fs.put("f", "content");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
     }
 
     @Test
     void anotherModeSucceedsAndChangesNothing() {
         var answer = (Response.AttributesOf) set(MODE, 0, 0, 0, 0);
         assertThat(answer.attributes().mode()).isEqualTo(0100640);
-        assertThat(fs.tree.takeLog()).isEmpty();
+        assertThat(fs.tree.takeChanges()).isEmpty();
     }
 
     @Test
@@ -33,14 +33,14 @@ class AttributeChangesTest {
         assertThat(set(SetAttributes.GID, 0, 0, 0, 0)).isInstanceOf(Response.AttributesOf.class);
         assertThat(set(SetAttributes.UID, 0, 0, 1000, 0)).isEqualTo(new Response.Failed(Errno.EPERM));
         assertThat(set(SetAttributes.GID, 0, 0, 0, 1000)).isEqualTo(new Response.Failed(Errno.EPERM));
-        assertThat(fs.tree.takeLog()).isEmpty();
+        assertThat(fs.tree.takeChanges()).isEmpty();
     }
 
     @Test
     void aTimeIsKeptInWholeSeconds() {
         var answer = (Response.AttributesOf) set(SetAttributes.MTIME, 0, 1_700_000_000L, 0, 0);
         assertThat(answer.attributes().seconds()).isEqualTo(1_700_000_000);
-        assertThat(fs.tree.takeLog()).containsExactly("touch f");
+        assertThat(fs.tree.takeChanges()).containsExactly("touch f");
     }
 
     @Test
@@ -55,18 +55,18 @@ class AttributeChangesTest {
     void aSizeBeyondTheLimitIsRefusedBeforeItIsSent() {
         assertThat(set(SetAttributes.SIZE, (1 << 20) + 1, 0, 0, 0)).isEqualTo(new Response.Failed(Errno.EFBIG));
         assertThat(set(SetAttributes.SIZE, -1, 0, 0, 0)).isEqualTo(new Response.Failed(Errno.EFBIG));
-        assertThat(fs.tree.takeLog()).isEmpty();
+        assertThat(fs.tree.takeChanges()).isEmpty();
     }
 
     @Test
     void aSizeAndATimeTogetherAreTwoChanges() {
         set(SetAttributes.SIZE | SetAttributes.MTIME, 3, 5, 0, 0);
-        assertThat(fs.tree.takeLog()).containsExactly("truncate f", "touch f");
+        assertThat(fs.tree.takeChanges()).containsExactly("truncate f", "touch f");
     }
 
     @Test
     void withoutQuorumSizeAndTimeAreRefused() {
-        fs.tree.quorate(false);
+        fs.tree.setQuorate(false);
         assertThat(set(SetAttributes.SIZE, 3, 0, 0, 0)).isEqualTo(new Response.Failed(Errno.EACCES));
         assertThat(set(SetAttributes.MTIME, 0, 3, 0, 0)).isEqualTo(new Response.Failed(Errno.EACCES));
     }

@@ -21,25 +21,25 @@ class FileChangesTest {
     @Test
     void aWriteIsOneChangeAndAnsweredWhenItIsMade() {
         fs.put("f", "old");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
         long handle = fs.open("f", O_WRONLY);
         assertThat(fs.write("f", handle, 1, "XY", O_WRONLY)).isEqualTo(new Response.Written(2));
         assertThat(fs.tree.text("f")).isEqualTo("oXY");
-        assertThat(fs.tree.takeLog()).containsExactly("write f");
+        assertThat(fs.tree.takeChanges()).containsExactly("write f");
     }
 
     @Test
     void anErrorOfTheTreeIsTheErrorOfTheWrite() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY);
-        fs.tree.fail(TreeError.EBUSY);
+        fs.tree.setFailure(TreeError.EBUSY);
         assertThat(fs.write("f", handle, 0, "new", O_WRONLY)).isEqualTo(new Response.Failed(Errno.EBUSY));
     }
 
     @Test
     void overwritingAFileWithNoLessIsOneChange() {
         fs.put("f", "old");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
         long node = fs.node("f");
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
         assertThat(fs.tree.text("f")).isEqualTo("old");
@@ -48,22 +48,22 @@ class FileChangesTest {
         fs.write("f", handle, 3, "er", O_WRONLY);
         fs.ask(new Request.Flush(node, handle));
         assertThat(fs.tree.text("f")).isEqualTo("newer");
-        assertThat(fs.tree.takeLog()).containsExactly("write f", "write f");
+        assertThat(fs.tree.takeChanges()).containsExactly("write f", "write f");
         assertThat(fs.node("f")).as("the same file").isEqualTo(node);
     }
 
     @Test
     void overwritingAFileWithLessCutsItFirstAndNeverShowsItEmpty() {
         fs.put("f", "a long old content");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
         var seen = new ArrayList<String>();
-        fs.tree.ring(change -> {
+        fs.tree.setExecutor(change -> {
             change.run();
             seen.add(fs.tree.text("f"));
         });
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
         fs.write("f", handle, 0, "new", O_WRONLY);
-        assertThat(fs.tree.takeLog()).containsExactly("truncate f", "write f");
+        assertThat(fs.tree.takeChanges()).containsExactly("truncate f", "write f");
         assertThat(seen).containsExactly("a l", "new");
     }
 
@@ -80,21 +80,21 @@ class FileChangesTest {
     @Test
     void aFileThatIsOpenedToBeEmptiedAndNotWrittenIsEmptyWhenItIsClosed() {
         fs.put("f", "old");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
         assertThat(fs.ask(new Request.Flush(fs.node("f"), handle))).isEqualTo(Response.DONE);
         assertThat(fs.ask(new Request.Flush(fs.node("f"), handle))).isEqualTo(Response.DONE);
         assertThat(fs.tree.text("f")).isEmpty();
-        assertThat(fs.tree.takeLog()).containsExactly("truncate f");
+        assertThat(fs.tree.takeChanges()).containsExactly("truncate f");
     }
 
     @Test
     void aRefusedOverwriteLeavesTheOldContentEvenWhenTheFileIsClosed() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
-        fs.tree.fail(TreeError.EBUSY);
+        fs.tree.setFailure(TreeError.EBUSY);
         assertThat(fs.write("f", handle, 0, "new", O_WRONLY)).isEqualTo(new Response.Failed(Errno.EBUSY));
-        fs.tree.fail(null);
+        fs.tree.setFailure(null);
         assertThat(fs.ask(new Request.Flush(fs.node("f"), handle))).isEqualTo(Response.DONE);
         assertThat(fs.tree.text("f")).isEqualTo("old");
         fs.write("f", handle, 0, "n", O_WRONLY);
@@ -105,7 +105,7 @@ class FileChangesTest {
     void closingTellsWhenAFileCouldNotBeEmptied() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
-        fs.tree.fail(TreeError.EIO);
+        fs.tree.setFailure(TreeError.EIO);
         assertThat(fs.ask(new Request.Flush(fs.node("f"), handle))).isEqualTo(new Response.Failed(Errno.EIO));
     }
 
@@ -138,7 +138,7 @@ class FileChangesTest {
     @Test
     void whatWouldBeTooLargeIsRefusedBeforeItIsSent() {
         fs.put("f", "old");
-        fs.tree.takeLog();
+        fs.tree.takeChanges();
         long plain = fs.open("f", O_WRONLY);
         long replacing = fs.open("f", O_WRONLY | O_TRUNC);
         var tooLarge = new Response.Failed(Errno.EFBIG);
@@ -147,13 +147,13 @@ class FileChangesTest {
         assertThat(fs.write("f", plain, -1, "x", O_WRONLY)).isEqualTo(tooLarge);
         assertThat(fs.write("f", replacing, 1 << 20, "x", O_WRONLY)).isEqualTo(tooLarge);
         fs.ask(new Request.Flush(fs.node("f"), replacing));
-        assertThat(fs.tree.takeLog()).isEmpty();
+        assertThat(fs.tree.takeChanges()).isEmpty();
     }
 
     @Test
     void withoutQuorumOpeningForWritingIsRefusedAndReadingIsNot() {
         fs.put("f", "old");
-        fs.tree.quorate(false);
+        fs.tree.setQuorate(false);
         var open = new Request.Open(fs.node("f"), O_WRONLY);
         assertThat(fs.ask(open)).isEqualTo(new Response.Failed(Errno.EACCES));
         assertThat(fs.read("f", fs.open("f", O_RDONLY))).isEqualTo("old");
@@ -170,7 +170,7 @@ class FileChangesTest {
     void quorumThatIsLostWhileAFileIsOpenRefusesTheWrite() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY);
-        fs.tree.quorate(false);
+        fs.tree.setQuorate(false);
         assertThat(fs.write("f", handle, 0, "new", O_WRONLY)).isEqualTo(new Response.Failed(Errno.EACCES));
     }
 
@@ -206,10 +206,10 @@ class FileChangesTest {
     void aReplacementThatWasGivenUpIsMadeByTheNextWrite() {
         fs.put("f", "long and old");
         long handle = fs.open("f", O_WRONLY | O_TRUNC);
-        fs.tree.ring(_ -> {});
+        fs.tree.setExecutor(_ -> {});
         fs.send(new Request.Write(fs.node("f"), handle, 0, new byte[3], O_WRONLY))
                 .complete(new Response.Failed(Errno.EINTR));
-        fs.tree.ring(Runnable::run);
+        fs.tree.setExecutor(Runnable::run);
         fs.write("f", handle, 0, "new", O_WRONLY);
         assertThat(fs.tree.text("f")).isEqualTo("new");
     }

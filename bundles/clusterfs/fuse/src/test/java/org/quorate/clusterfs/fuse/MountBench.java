@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import org.quorate.plugin.kit.MemoryTree;
 
 /**
  * What the mount itself costs: a tree in memory answers at once, so that all the time is the kernel's and the mount's.
@@ -31,12 +32,12 @@ public final class MountBench {
     public static void main(String[] arguments) throws Exception {
         var folder = Path.of(arguments[0]);
         int seconds = Integer.parseInt(arguments[1]);
-        var tree = new InMemoryTree();
+        var tree = new MemoryTree();
         var trees = new Trees(Duration.ofSeconds(5));
         trees.arrived(tree);
         try (var session =
                 MountSession.open(folder, trees, Settings.of(0, 1, Duration.ofNanos(100_000), Duration.ofSeconds(5)))) {
-            tree.tell(session.listener());
+            tree.setListener(session.listener());
             if (seconds == 0) {
                 System.in.transferTo(System.out);
                 return;

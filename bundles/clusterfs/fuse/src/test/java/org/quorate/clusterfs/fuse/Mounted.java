@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.node.Handovers.Handover;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** A tree in memory, mounted by the kernel of this machine below a folder of the test. */
 final class Mounted implements AutoCloseable {
@@ -20,7 +21,7 @@ final class Mounted implements AutoCloseable {
 
     private static final int GID = 33;
 
-    final InMemoryTree tree = new InMemoryTree();
+    final MemoryTree tree = new MemoryTree();
     final Trees trees = new Trees(Duration.ofSeconds(30));
     final Path path;
     private MountSession session;
@@ -30,7 +31,7 @@ final class Mounted implements AutoCloseable {
         path = folder.resolve("mount");
         trees.arrived(tree);
         session = MountSession.open(path, trees, settings());
-        tree.tell(session.listener());
+        tree.setListener(session.listener());
     }
 
     /** Nobody serves the mount from now on. */
@@ -40,7 +41,7 @@ final class Mounted implements AutoCloseable {
 
     void takeOver(Handover handover) {
         session = MountSession.takeOver(handover, trees, settings()).orElseThrow();
-        tree.tell(session.listener());
+        tree.setListener(session.listener());
     }
 
     static Settings settings() {

@@ -122,7 +122,7 @@ class MountedCachesTest {
         mount.tree.addLocalLink("local", "nodes/n1");
         put("f", "");
         assertThat(mount.sh("stat -c %a local f")).isEqualTo("755\n640");
-        mount.tree.quorate(false);
+        mount.tree.setQuorate(false);
         Mounted.until(() -> quietly(() -> mount.sh("stat -c %a local f")).equals("555\n440"));
     }
 
@@ -143,7 +143,7 @@ class MountedCachesTest {
         var output = shell.getInputStream();
         assertThat(new String(output.readNBytes(6), UTF_8)).isEqualTo("before");
         put("d/f", "after!");
-        mount.tree.quorate(true); // tells that anything may have changed
+        mount.tree.setQuorate(true); // tells that anything may have changed
         Mounted.until(() -> quietly(() -> Files.readString(mount.file("d/f"))).equals("after!"));
         try (var input = shell.getOutputStream()) {
             input.write('\n');

@@ -86,7 +86,7 @@ class MountedHandoverTest {
     void aChangeThatDoesNotEndIsAnsweredBeforeItsSessionGoes() throws Exception {
         try (var mount = new Mounted(folder)) {
             var ring = new LinkedBlockingQueue<Runnable>();
-            mount.tree.ring(ring::add);
+            mount.tree.setExecutor(ring::add);
             var making = mount.start("exec mkdir d");
             var change = ring.take();
             mount.takeOver(mount.handOver());

@@ -57,7 +57,7 @@ class MountedLifeTest {
     void aChangeUnderWayIsAnsweredBeforeTheMountGoes() throws Exception {
         var mount = new Mounted(folder);
         var ring = new LinkedBlockingQueue<Runnable>();
-        mount.tree.ring(ring::add);
+        mount.tree.setExecutor(ring::add);
         var making = CompletableFuture.supplyAsync(() -> {
             try {
                 return Files.createDirectory(mount.file("d"));
@@ -134,7 +134,7 @@ class MountedLifeTest {
     void aCallerThatIsKilledGoesThoughItsChangeDoesNotEnd() throws Exception {
         try (var mount = new Mounted(folder)) {
             var ring = new LinkedBlockingQueue<Runnable>();
-            mount.tree.ring(ring::add);
+            mount.tree.setExecutor(ring::add);
             var process = mount.start("exec mkdir d");
             var change = ring.take();
             process.destroyForcibly();
@@ -150,7 +150,7 @@ class MountedLifeTest {
         try (var mount = new Mounted(folder)) {
             mount.tree.create("f").join();
             var ring = new LinkedBlockingQueue<Runnable>();
-            mount.tree.ring(ring::add);
+            mount.tree.setExecutor(ring::add);
             var process = mount.start("""
                     exec perl -e '$SIG{USR1} = sub {}; open F, ">>f" or die;
                         until (syswrite F, "once") { print "write: $!"; } mkdir "lock" or print "mkdir: $!"'
@@ -171,7 +171,7 @@ class MountedLifeTest {
     void aCallerThatIsKilledAfterAHandledSignalIsReleased() throws Exception {
         try (var mount = new Mounted(folder)) {
             var ring = new LinkedBlockingQueue<Runnable>();
-            mount.tree.ring(ring::add);
+            mount.tree.setExecutor(ring::add);
             var process = mount.start("exec perl -e '$SIG{USR1} = sub {}; mkdir q(d)'");
             var change = ring.take();
             mount.sh("kill -USR1 " + process.pid());
@@ -190,7 +190,7 @@ class MountedLifeTest {
                 mount.tree.mkdir("d" + i).join();
             }
             var ring = new LinkedBlockingQueue<Runnable>();
-            mount.tree.ring(ring::add);
+            mount.tree.setExecutor(ring::add);
             var waiting = mount.start("for i in 0 1 2 3 4 5 6 7; do mkdir d$i/x & done; wait");
             for (int i = 0; i < 8; i++) {
                 var change = ring.take();

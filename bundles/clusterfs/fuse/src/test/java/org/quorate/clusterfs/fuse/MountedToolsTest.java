@@ -61,11 +61,11 @@ class MountedToolsTest {
     void editorsReplaceAFileWhole() throws Exception {
         mount.sh("printf 'a\\nb\\n' > f; sed -i s/a/x/ f");
         assertThat(mount.tree.text("f")).isEqualTo("x\nb\n");
-        mount.tree.takeLog();
+        mount.tree.takeChanges();
         Files.writeString(mount.file("f"), "by an editor that truncates");
-        assertThat(mount.tree.takeLog()).containsExactly("write f");
+        assertThat(mount.tree.takeChanges()).containsExactly("write f");
         Files.writeString(mount.file("f"), "less");
-        assertThat(mount.tree.takeLog()).containsExactly("truncate f", "write f");
+        assertThat(mount.tree.takeChanges()).containsExactly("truncate f", "write f");
     }
 
     @Test
@@ -87,21 +87,21 @@ class MountedToolsTest {
         assertThat(mount.run("chown 1000 f").output()).contains("Operation not permitted");
         assertThat(mount.run("head -c 1048577 /dev/zero > big").output()).contains("File too large");
         assertThat(mount.run("mkdir " + "n".repeat(300)).output()).contains("File name too long");
-        mount.tree.fail(TreeError.ENOSPC);
+        mount.tree.setFailure(TreeError.ENOSPC);
         assertThat(mount.run("mkdir d").output()).contains("No space left on device");
     }
 
     @Test
     void withoutQuorumWritingFailsAtOnceAndReadingWorks() throws Exception {
         mount.sh("echo x > f");
-        mount.tree.quorate(false);
+        mount.tree.setQuorate(false);
         for (String script : new String[] {"echo y > f", "echo y >> f", "echo y > g", "mkdir d", "rm f", "mv f g"}) {
             var outcome = mount.run(script);
             assertThat(outcome.status()).as(script).isNotZero();
             assertThat(outcome.output()).as(script).contains("Permission denied");
         }
         assertThat(mount.sh("cat f")).isEqualTo("x");
-        mount.tree.quorate(true);
+        mount.tree.setQuorate(true);
         mount.sh("echo y > f");
         assertThat(mount.tree.text("f")).isEqualTo("y\n");
     }
@@ -113,7 +113,7 @@ class MountedToolsTest {
         try (var out = FileChannel.open(mount.file("f"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             assertThat(out.write(ByteBuffer.wrap(largest))).isEqualTo(largest.length);
         }
-        assertThat(mount.tree.takeLog()).containsExactly("create f", "write f");
+        assertThat(mount.tree.takeChanges()).containsExactly("create f", "write f");
         assertThat(Files.readAllBytes(mount.file("f"))).isEqualTo(largest);
     }
 

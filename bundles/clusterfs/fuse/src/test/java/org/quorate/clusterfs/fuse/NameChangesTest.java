@@ -23,7 +23,7 @@ class NameChangesTest {
         assertThat(created.entry().node()).isEqualTo(fs.node("f"));
         assertThat(created.entry().attributes().mode()).isEqualTo(0100640);
         assertThat(created.entry().attributes().gid()).isEqualTo(Unmounted.GID);
-        assertThat(fs.tree.takeLog()).containsExactly("create f", "write f");
+        assertThat(fs.tree.takeChanges()).containsExactly("create f", "write f");
     }
 
     @Test
@@ -36,16 +36,16 @@ class NameChangesTest {
 
     @Test
     void aFileThatSomethingElseForbidsIsRefusedAsExisting() {
-        fs.tree.fail(TreeError.EEXIST); // as a guest whose id belongs to another node
+        fs.tree.setFailure(TreeError.EEXIST); // as a guest whose id belongs to another node
         assertThat(fs.ask(new Request.Create(ROOT, "100.conf", O_WRONLY))).isEqualTo(new Response.Failed(Errno.EEXIST));
     }
 
     @Test
     void aFileThatWasInTheWayAndIsGoneIsMadeAtTheSecondAttempt() {
-        fs.tree.fail(TreeError.EEXIST);
-        fs.tree.ring(change -> {
+        fs.tree.setFailure(TreeError.EEXIST);
+        fs.tree.setExecutor(change -> {
             change.run();
-            fs.tree.fail(null);
+            fs.tree.setFailure(null);
         });
         assertThat(fs.ask(new Request.Create(ROOT, "f", O_WRONLY))).isInstanceOf(Response.Created.class);
     }
@@ -102,7 +102,7 @@ class NameChangesTest {
     @Test
     void aReplyComesWhenTheChangeIsMadeAndNotBefore() {
         var queue = new ArrayDeque<Runnable>();
-        fs.tree.ring(queue::add);
+        fs.tree.setExecutor(queue::add);
         var reply = fs.send(new Request.MakeDirectory(ROOT, "d"));
         assertThat(reply).isNotDone();
         queue.remove().run();
@@ -112,7 +112,7 @@ class NameChangesTest {
     @Test
     void withoutQuorumNothingIsMadeOrRemoved() {
         fs.put("f", "");
-        fs.tree.quorate(false);
+        fs.tree.setQuorate(false);
         var refused = new Response.Failed(Errno.EACCES);
         assertThat(fs.ask(new Request.Create(ROOT, "g", O_WRONLY))).isEqualTo(refused);
         assertThat(fs.ask(new Request.MakeDirectory(ROOT, "d"))).isEqualTo(refused);

@@ -41,7 +41,7 @@ class OwnChangesTest {
         fs.put("f", "1");
         long handle = fs.open("f", O_WRONLY);
         fs.told.clear();
-        fs.tree.ring(ring::add);
+        fs.tree.setExecutor(ring::add);
         var ours = fs.send(new Request.Write(fs.node("f"), handle, 0, new byte[] {'2'}, O_WRONLY));
         fs.tree.truncate("f", 5);
         ring.removeLast().run();
@@ -53,7 +53,7 @@ class OwnChangesTest {
 
     @Test
     void anEventThatWasTakenForOursIsToldWhenOursIsRefused() {
-        fs.tree.ring(ring::add);
+        fs.tree.setExecutor(ring::add);
         var ours = fs.send(new Request.MakeDirectory(ROOT, "lock"));
         fs.tree.mkdir("lock");
         ring.removeLast().run();
@@ -66,13 +66,13 @@ class OwnChangesTest {
     @Test
     void whenAnotherNodeReplacedWhatWeRenameTheKernelIsToldOfTheTarget() {
         fs.put("a", "ours");
-        fs.tree.ring(ring::add);
+        fs.tree.setExecutor(ring::add);
         var ours = fs.send(new Request.Rename(ROOT, "a", ROOT, "b", 0));
         fs.tree.delete("a");
         fs.tree.create("a");
         ring.removeLast();
         ring.removeLast();
-        fs.tree.ring(Runnable::run);
+        fs.tree.setExecutor(Runnable::run);
         fs.tree.delete("a").join();
         fs.put("a", "theirs");
         fs.told.clear();
@@ -83,9 +83,9 @@ class OwnChangesTest {
 
     @Test
     void afterARefusalTheNextEventsAreToldAgain() {
-        fs.tree.fail(TreeError.EBUSY);
+        fs.tree.setFailure(TreeError.EBUSY);
         fs.ask(new Request.MakeDirectory(ROOT, "d"));
-        fs.tree.fail(null);
+        fs.tree.setFailure(null);
         fs.tree.mkdir("d").join();
         assertThat(fs.told).contains("name 0 d");
     }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.clusterfs.fuse.kernel.MountGuard;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** The component, as the component runtime calls it. */
 @Timeout(120)
@@ -54,7 +55,7 @@ class TreeMountTest {
     Path folder;
 
     private final TreeEvents events = new TreeEvents();
-    private final InMemoryTree tree = new InMemoryTree();
+    private final MemoryTree tree = new MemoryTree();
 
     private TreeMount component(Optional<Path> mount) {
         var component = passive(mount);
@@ -63,7 +64,7 @@ class TreeMountTest {
     }
 
     private TreeMount passive(Optional<Path> mount) {
-        tree.tell(events);
+        tree.setListener(events);
         return new TreeMount(DEFAULTS, new NodeHome(folder, folder, Optional.empty(), mount), events, STOPPING);
     }
 
@@ -79,8 +80,8 @@ class TreeMountTest {
         assertThat(tree.text("f")).isEqualTo("x");
         component.unbindTree(tree);
         assertThat(Mounted.mounts(path)).isEqualTo(1);
-        var next = new InMemoryTree();
-        next.tell(events);
+        var next = new MemoryTree();
+        next.setListener(events);
         component.bindTree(next);
         Mounted.until(() -> Files.notExists(path.resolve("f")));
         component.close();

@@ -7,12 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Response;
+import org.quorate.plugin.kit.MemoryTree;
 
 @Timeout(60)
 class TreesTest {
     private static final Trees.Task TASK = tree -> TreeChanges.now(Response.DONE);
 
-    private final InMemoryTree tree = new InMemoryTree();
+    private final MemoryTree tree = new MemoryTree();
 
     @Test
     void aTreeThatIsThereIsUsedAtOnce() {
@@ -28,7 +29,7 @@ class TreesTest {
         trees.left(tree);
         var waiting = trees.with(TASK);
         assertThat(waiting).isNotDone();
-        trees.arrived(new InMemoryTree());
+        trees.arrived(new MemoryTree());
         assertThat(waiting.join()).isEqualTo(Response.DONE);
     }
 
@@ -54,7 +55,7 @@ class TreesTest {
     void theOldTreeLeavingAfterTheNewOneCameChangesNothing() {
         var trees = new Trees(Duration.ZERO);
         trees.arrived(tree);
-        trees.arrived(new InMemoryTree());
+        trees.arrived(new MemoryTree());
         trees.left(tree);
         assertThat(trees.with(TASK)).isCompletedWithValue(Response.DONE);
     }

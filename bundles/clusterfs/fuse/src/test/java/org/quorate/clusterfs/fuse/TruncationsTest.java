@@ -97,18 +97,18 @@ class TruncationsTest {
 
     @Test
     void aRefusedWriteOfAnotherHandleLeavesTheTruncationPending() {
-        fs.tree.fail(TreeError.EBUSY);
+        fs.tree.setFailure(TreeError.EBUSY);
         fs.write("f", fs.open("f", O_WRONLY), 0, "second", O_WRONLY);
-        fs.tree.fail(null);
+        fs.tree.setFailure(null);
         close(first);
         assertThat(fs.tree.text("f")).isEmpty();
     }
 
     @Test
     void theRetryOfARefusedWriteKeepsWhatAnotherLocalHandleWrote() {
-        fs.tree.fail(TreeError.EBUSY);
+        fs.tree.setFailure(TreeError.EBUSY);
         fs.write("f", first, 0, "XY", O_RDWR);
-        fs.tree.fail(null);
+        fs.tree.setFailure(null);
         fs.write("f", fs.open("f", O_WRONLY | O_TRUNC), 0, "second", O_WRONLY);
         fs.write("f", first, 0, "XY", O_RDWR);
         assertThat(fs.tree.text("f")).isEqualTo("XYcond");
@@ -118,10 +118,10 @@ class TruncationsTest {
     void anAppendWaitsForTheTruncationOfAConcurrentClose() {
         long second = fs.open("f", O_WRONLY | O_APPEND);
         var ring = new ArrayDeque<Runnable>();
-        fs.tree.ring(ring::add);
+        fs.tree.setExecutor(ring::add);
         var closing = fs.send(new Request.Flush(node, first));
         var writing = fs.send(new Request.Write(node, second, 0, "second".getBytes(UTF_8), O_WRONLY | O_APPEND));
-        fs.tree.ring(Runnable::run);
+        fs.tree.setExecutor(Runnable::run);
         ring.forEach(Runnable::run);
         assertThat(closing.join()).isEqualTo(Response.DONE);
         assertThat(writing.join()).isEqualTo(new Response.Written(6));

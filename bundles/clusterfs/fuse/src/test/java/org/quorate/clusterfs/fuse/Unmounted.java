@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeListener;
@@ -24,7 +25,7 @@ final class Unmounted {
     static final int O_APPEND = 02000;
     static final int GID = 33;
 
-    final InMemoryTree tree = new InMemoryTree();
+    final MemoryTree tree = new MemoryTree();
     final Trees trees = new Trees(Duration.ofSeconds(30));
     final AtomicLong nanos = new AtomicLong();
     final KnownNodes known = new KnownNodes(nanos::get);
@@ -60,7 +61,7 @@ final class Unmounted {
 
     Unmounted() {
         trees.arrived(tree);
-        tree.tell(own);
+        tree.setListener(own);
     }
 
     CompletableFuture<Response> send(Request request) {

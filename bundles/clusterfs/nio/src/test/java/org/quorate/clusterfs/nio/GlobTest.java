@@ -10,6 +10,7 @@ import java.util.regex.PatternSyntaxException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** Patterns match what the JDK's match on Linux. */
 class GlobTest {
@@ -41,7 +42,7 @@ class GlobTest {
             "/a/b.conf",
             "");
 
-    private final FileSystem files = new TreeFileSystem(new LoneTree(), new TreeEvents());
+    private final FileSystem files = new TreeFileSystem(new MemoryTree(), new TreeEvents());
 
     @ParameterizedTest
     @ValueSource(

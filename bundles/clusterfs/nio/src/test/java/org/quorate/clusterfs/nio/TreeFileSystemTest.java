@@ -14,14 +14,23 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.TreeException;
 
 /** What is this way's own; the rules that it shares with the mount are in the integration tests. */
 class TreeFileSystemTest {
-    private final LoneTree tree = new LoneTree();
-    private final TreeFileSystem files = new TreeFileSystem(tree, tree.events);
+    private final MemoryTree tree = new MemoryTree(InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000)));
+    private final TreeEvents events = new TreeEvents();
+    private final TreeFileSystem files = new TreeFileSystem(tree, events);
+
+    TreeFileSystemTest() {
+        tree.setListener(events);
+        tree.addLocalLink("local", "nodes/n1");
+    }
 
     private Path path(String text) {
         return files.getPath(text);
@@ -53,7 +62,7 @@ class TreeFileSystemTest {
     @Test
     void withoutQuorumFilesAreReadAndNothingIsChanged() throws IOException {
         Files.writeString(path("f"), "text");
-        tree.quorate(false);
+        tree.setQuorate(false);
         assertThat(Files.readString(path("f"))).isEqualTo("text");
         assertThat(Files.isWritable(path("f"))).isFalse();
         assertThat(Files.getFileStore(path("f")).isReadOnly()).isTrue();

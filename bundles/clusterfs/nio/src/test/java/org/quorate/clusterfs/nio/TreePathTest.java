@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** Paths are what the JDK's are on Linux. */
 class TreePathTest {
@@ -41,7 +42,7 @@ class TreePathTest {
             "a b",
             "ä/ö");
 
-    private final FileSystem files = new TreeFileSystem(new LoneTree(), new TreeEvents());
+    private final FileSystem files = new TreeFileSystem(new MemoryTree(), new TreeEvents());
 
     private static String told(Supplier<?> question) {
         try {

@@ -14,20 +14,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** Who watches a directory is told what anybody in the cluster changes in it. */
 @Timeout(60)
 class TreeWatcherTest {
-    private final LoneTree tree = new LoneTree();
-    private final TreeFileSystem files = new TreeFileSystem(tree, tree.events);
+    private final MemoryTree tree = new MemoryTree(InstantSource.fixed(Instant.ofEpochSecond(1_700_000_000)));
+    private final TreeEvents events = new TreeEvents();
+    private final TreeFileSystem files = new TreeFileSystem(tree, events);
     private final Path directory = files.getPath("/d");
     private final WatchService watcher = files.newWatchService();
     private WatchKey key;
+
+    TreeWatcherTest() {
+        tree.setListener(events);
+        tree.addLocalLink("local", "nodes/n1");
+    }
 
     @BeforeEach
     void watch() throws IOException {
@@ -64,7 +73,7 @@ class TreeWatcherTest {
         directory.register(watcher, ENTRY_DELETE);
         tree.create("d/new").join();
         tree.create("elsewhere").join();
-        tree.events.allChanged();
+        events.allChanged();
         assertThat(watcher.poll()).isNull();
         tree.delete("d/new").join();
         assertThat(told(watcher.take())).containsExactly("DELETE new");

@@ -56,9 +56,10 @@ class RateLimitTest {
 
     @Test
     void withoutALimitNothingIsWritten() throws Exception {
+        long before = node.version();
         limit(0).admit("n2", false);
         limit(0).confirm("n2");
-        assertThat(node.version()).isZero();
+        assertThat(node.version()).isEqualTo(before);
     }
 
     @Test

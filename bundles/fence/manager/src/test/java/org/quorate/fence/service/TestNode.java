@@ -1,11 +1,6 @@
 package org.quorate.fence.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,16 +12,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.KnownNodes;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
 import org.quorate.spi.fence.AgentMetadata;
 import org.quorate.spi.fence.AgentMetadata.Parameter;
 import org.quorate.spi.fence.FenceAgent;
-import org.quorate.tree.ClusterLock;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
 
 /** Node n1 of three, with its files in memory and scripted agents. */
 final class TestNode implements KnownNodes {
@@ -43,19 +34,15 @@ final class TestNode implements KnownNodes {
     Runnable onSync = () -> {};
 
     final Agents agents = new Agents();
-    final ClusterTree tree = (ClusterTree) Proxy.newProxyInstance(
-            ClusterTree.class.getClassLoader(),
-            new Class<?>[] {ClusterTree.class},
-            (self, method, arguments) -> method.getName().equals("has")
-                    ? InvocationHandler.invokeDefault(self, method, arguments)
-                    : answer(method.getName(), arguments == null ? new Object[] {""} : arguments));
+    final MemoryTree tree = new MemoryTree() {
+        @Override
+        public CompletableFuture<Long> sync() {
+            onSync.run();
+            return super.sync();
+        }
+    };
     final Devices devices = new Devices(new FenceFile(tree), agents, Duration.ofSeconds(60), members::contains);
     final KnownNames names = new KnownNames(this);
-
-    private final Map<String, String> files = new TreeMap<>();
-    private final Map<String, Long> versions = new TreeMap<>();
-    private final List<String> inodes = new ArrayList<>();
-    private long version;
 
     /** A switch whose plugs are on at first. It refuses the password {@code wrong}. */
     final class Agent implements FenceAgent {
@@ -139,17 +126,16 @@ final class TestNode implements KnownNodes {
         return agent;
     }
 
-    synchronized void write(String path, String text) {
-        files.put(path, text);
-        versions.put(path, ++version);
+    void write(String path, String text) {
+        tree.texts().put(path, text);
     }
 
-    synchronized Optional<String> read(String path) {
-        return Optional.ofNullable(files.get(path));
+    Optional<String> read(String path) {
+        return Optional.ofNullable(tree.texts().get(path));
     }
 
-    synchronized long version() {
-        return version;
+    long version() {
+        return tree.status().version();
     }
 
     @Override
@@ -164,51 +150,5 @@ final class TestNode implements KnownNodes {
                 List.of(1, 2, 3).stream()
                         .map(id -> new ResolvedNode(id, "n" + id, 1, new TreeMap<>()))
                         .toList());
-    }
-
-    private synchronized Object answer(String method, Object[] arguments) throws TreeException {
-        var path = arguments[0] instanceof Long inode ? inodes.get(inode.intValue()) : (String) arguments[0];
-        switch (method) {
-            case "entry" -> {
-                return entry(path);
-            }
-            case "content" -> {
-                entry(path);
-                return read(path).orElseThrow().getBytes(UTF_8);
-            }
-            case "list" -> {
-                var children = new ArrayList<TreeEntry>();
-                for (var file : files.keySet()) {
-                    if (file.startsWith(path + "/")) {
-                        children.add(entry(file));
-                    }
-                }
-                return children;
-            }
-            case "lock" -> {
-                return new ClusterLock() {
-                    @Override
-                    public void refresh() {}
-
-                    @Override
-                    public void close() {}
-                };
-            }
-            case "makeFolders" -> write(path, "");
-            case "put" -> write(path, new String((byte[]) arguments[1], UTF_8));
-            case "delete" -> files.remove(path);
-            case "sync" -> onSync.run();
-            default -> throw new UnsupportedOperationException(method);
-        }
-        return CompletableFuture.completedFuture(version);
-    }
-
-    private TreeEntry entry(String path) throws TreeException {
-        if (!files.containsKey(path)) {
-            throw new TreeException(TreeError.ENOENT, path);
-        }
-        inodes.add(path);
-        var name = path.substring(path.lastIndexOf('/') + 1);
-        return new TreeEntry(inodes.size() - 1, 0, name, TreeEntry.Kind.FILE, 0, versions.getOrDefault(path, 0L), 0, 0);
     }
 }

@@ -1,16 +1,13 @@
 package org.quorate.guest.lxc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
 
 class GuestFirewallTest {
     @Test
@@ -40,12 +37,8 @@ class GuestFirewallTest {
     }
 
     private ClusterTree enabledBy(Set<String> files) {
-        return (ClusterTree) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, _, arguments) -> {
-                    if (!files.contains(arguments[0])) {
-                        throw new TreeException(TreeError.ENOENT, "no such entry");
-                    }
-                    return "[OPTIONS]\nenable: 1\n".getBytes(UTF_8);
-                });
+        var tree = new MemoryTree();
+        files.forEach(file -> tree.texts().put(file, "[OPTIONS]\nenable: 1\n"));
+        return tree;
     }
 }

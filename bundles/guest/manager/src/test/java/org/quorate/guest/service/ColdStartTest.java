@@ -20,7 +20,7 @@ class ColdStartTest {
 
     ColdStartTest(@TempDir Path root) throws IOException {
         node = new TestNode(root);
-        node.tree.files.put("datacenter.cfg", "max_workers: 1\n");
+        node.tree.texts().put("datacenter.cfg", "max_workers: 1\n");
         node.vm(100, "onboot: 1");
         node.vm(101, "onboot: 1", "startup: order=10,down=7");
         node.vm(102, "lock: backup", "onboot: 1", "startup: 9,up=20");
@@ -28,7 +28,7 @@ class ColdStartTest {
         node.vm(104, "onboot: 0");
         node.vm(105, "onboot: 1", "template: 1");
         node.vm(106, "onboot: 1");
-        node.tree.files.put("ha/resources.cfg", "vm: 106\n");
+        node.tree.texts().put("ha/resources.cfg", "vm: 106\n");
         coldStart();
     }
 
@@ -52,7 +52,7 @@ class ColdStartTest {
     void startsInOrderOncePerBootAndStopsInReverse() throws Exception {
         var pauses = new ArrayList<Long>();
         node.pause = time -> pauses.add(time.toSeconds());
-        node.tree.files.put("nodes/n1/config", "startall-onboot-delay: 30\n");
+        node.tree.texts().put("nodes/n1/config", "startall-onboot-delay: 30\n");
         reboot();
         coldStart();
         assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
@@ -61,7 +61,7 @@ class ColdStartTest {
         node.power(100, "stop");
         coldStart();
         node.power(104, "start");
-        node.tree.quorate = false;
+        node.tree.setQuorate(false);
         assertThat(node.await(node.manager.stopAll(ROOT, Map.of()))).isEqualTo("OK");
         assertThat(node.runtime.calls)
                 .containsExactly(
@@ -72,10 +72,10 @@ class ColdStartTest {
     void waitsForQuorumAndSkipsGuestsThatHaveMovedOrWereStopped() throws Exception {
         reboot();
         node.restart();
-        node.tree.quorate = false;
+        node.tree.setQuorate(false);
         node.power(103, "stop");
         node.tree.onSync = () -> node.tree.move("nodes/n1/qemu-server/101.conf", "nodes/n2/qemu-server/101.conf");
-        node.pause = _ -> node.tree.quorate = true;
+        node.pause = _ -> node.tree.setQuorate(true);
         coldStart();
         assertThat(node.runtime.calls).containsExactly("start 102", "start 100");
     }

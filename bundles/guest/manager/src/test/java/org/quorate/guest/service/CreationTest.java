@@ -21,8 +21,8 @@ class CreationTest {
 
     @Test
     void allocatesGeneratesAndStarts() throws Exception {
-        node.tree.files.put("user.cfg", "pool:web:::\n");
-        node.tree.files.put("datacenter.cfg", "mac_prefix: 02:AA\n");
+        node.tree.texts().put("user.cfg", "pool:web:::\n");
+        node.tree.texts().put("datacenter.cfg", "mac_prefix: 02:AA\n");
         assertThat(node.create(
                         ROOT,
                         "qemu",
@@ -53,7 +53,7 @@ class CreationTest {
         assertThat(node.create(ROOT, "qemu", 100, "scsi0=local:1", "scsi1=full:1"))
                 .contains("scsi1", "no space");
         assertThat(seen).containsExactly("lock: create\n");
-        assertThat(node.tree.files).containsOnlyKeys("storage.cfg");
+        assertThat(node.tree.texts()).containsOnlyKeys("storage.cfg");
         assertThat(node.volumes.existing).isEmpty();
     }
 
@@ -71,8 +71,8 @@ class CreationTest {
                         "pool=none", "pool 'none' does not exist")
                 .forEach((setting, message) -> assertThatThrownBy(() -> node.create(ROOT, "qemu", 100, setting))
                         .hasMessageContaining(message));
-        assertThat(node.tree.files).containsOnlyKeys("storage.cfg");
-        node.tree.files.put("nodes/n2/lxc/100.conf", "");
+        assertThat(node.tree.texts()).containsOnlyKeys("storage.cfg");
+        node.tree.texts().put("nodes/n2/lxc/100.conf", "");
         assertThatThrownBy(() -> node.create(ROOT, "qemu", 100))
                 .hasMessageContaining("CT 100 already exists on node n2");
     }
@@ -101,12 +101,12 @@ class CreationTest {
                 "[old]",
                 "ide0: local:100/f.raw");
         node.volumes.existing.add("local:100/unreferenced.raw");
-        node.tree.files.put("firewall/100.fw", "");
-        node.tree.files.put("user.cfg", "pool:web::100,101::\nacl:1:/vms/100:a@pve:R:\nacl:1:/vms/1000:a@pve:R:\n");
+        node.tree.texts().put("firewall/100.fw", "");
+        node.tree.texts().put("user.cfg", "pool:web::100,101::\nacl:1:/vms/100:a@pve:R:\nacl:1:/vms/1000:a@pve:R:\n");
         assertThat(node.destroy(100)).isEqualTo("OK");
         assertThat(node.volumes.existing)
                 .containsOnly("local:101/b.raw", "local:iso/c.iso", "/dev/d", "local:100/unreferenced.raw");
-        assertThat(node.tree.files).containsOnlyKeys("storage.cfg", "user.cfg");
+        assertThat(node.tree.texts()).containsOnlyKeys("storage.cfg", "user.cfg");
         assertThat(node.read("user.cfg")).isEqualTo("pool:web::101::\nacl:1:/vms/1000:a@pve:R:\n");
     }
 
@@ -129,9 +129,9 @@ class CreationTest {
         node.vm(102, "cores: 1");
         node.vm(103, "cores: 1");
         node.vm(104, "ide0: local:104/base-104-disk-0.raw");
-        node.tree.files.put("nodes/n2/qemu-server/105.conf", "ide0: local:104/base-104-disk-0.raw/105/a.qcow2\n");
-        node.tree.files.put("ha/resources.cfg", "vm: 101\n");
-        node.tree.files.put("replication.cfg", "local: 102-0\n\ttarget n2\n");
+        node.tree.texts().put("nodes/n2/qemu-server/105.conf", "ide0: local:104/base-104-disk-0.raw/105/a.qcow2\n");
+        node.tree.texts().put("ha/resources.cfg", "vm: 101\n");
+        node.tree.texts().put("replication.cfg", "local: 102-0\n\ttarget n2\n");
         node.power(103, "start");
         assertThatThrownBy(() -> node.destroy(100, "purge=1")).hasMessageContaining("protection");
         assertThatThrownBy(() -> node.destroy(101)).hasMessageContaining("HA resource");

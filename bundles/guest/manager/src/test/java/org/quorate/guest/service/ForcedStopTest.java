@@ -99,7 +99,7 @@ class ForcedStopTest {
 
     @Test
     void cancelsTheMigrationOfAnHaGuest() throws Exception {
-        node.tree.files.put("ha/resources.cfg", "vm: 100\n");
+        node.tree.texts().put("ha/resources.cfg", "vm: 100\n");
         var requests = new CompletableFuture<String>();
         node.manager.ha = () -> Optional.of(TestNode.fake(
                 HighAvailability.class, (method, _) -> method.equals("manages") || requests.complete(method)));
@@ -137,7 +137,7 @@ class ForcedStopTest {
             case "isRoot" -> false;
             default -> checks.incrementAndGet() > 0;
         });
-        node.tree.files.put("datacenter.cfg", "user-tag-access: user-allow=none\n");
+        node.tree.texts().put("datacenter.cfg", "user-tag-access: user-allow=none\n");
         var tags = IntStream.range(0, 9000).mapToObj(number -> "t" + number).collect(Collectors.joining(";"));
         node.set(tenant, 100, "tags=" + tags, "net0=virtio,bridge=vmbr0,trunks=" + "1-4094;".repeat(9000));
         assertThat(checks).hasValueLessThan(4200);

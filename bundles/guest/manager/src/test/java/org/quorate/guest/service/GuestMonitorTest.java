@@ -61,7 +61,7 @@ class GuestMonitorTest {
         node.runtime.unavailable = Optional.of("install QEMU");
         monitor.pollAll();
         assertThat(monitor.findings()).extracting(Finding::message).containsExactly("this node cannot run VM 100");
-        node.tree.files.clear();
+        node.tree.texts().clear();
         monitor.pollAll();
         assertThat(monitor.findings()).isEmpty();
     }
@@ -70,7 +70,7 @@ class GuestMonitorTest {
     void reportsAProcessWhoseGuestHasMovedUntilItIsStopped() throws Exception {
         node.power(100, "start");
         node.tree.move("nodes/n1/qemu-server/100.conf", "nodes/n2/qemu-server/100.conf");
-        node.tree.files.put("ha/resources.cfg", "vm: 100\n");
+        node.tree.texts().put("ha/resources.cfg", "vm: 100\n");
         monitor.pollAll();
         assertThat(monitor.findings()).isEmpty();
         monitor.pollAll();

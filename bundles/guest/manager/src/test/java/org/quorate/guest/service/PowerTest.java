@@ -45,7 +45,7 @@ class PowerTest {
         node.power(100, "start");
         node.power(101, "start");
         assertThat(node.power(100, "start")).contains("already running");
-        node.tree.quorate = false;
+        node.tree.setQuorate(false);
         assertThat(node.power(100, "reboot")).contains("no quorum");
         assertThat(node.runtime.guests).containsKey(100L);
         assertThat(node.power(100, "stop")).isEqualTo("OK");
@@ -71,7 +71,7 @@ class PowerTest {
         var report = "priv/merge-conflicts/7-ab/report";
         node.tree.phase = () -> {
             node.tree.phase = () -> {
-                node.tree.files.put(report, "# comment\n/" + THERE + "\tchanged on both sides\n");
+                node.tree.texts().put(report, "# comment\n/" + THERE + "\tchanged on both sides\n");
                 node.tree.phase = () -> "synced";
                 return "synced";
             };
@@ -79,15 +79,15 @@ class PowerTest {
         };
         assertThat(node.power(100, "start")).contains("merge conflict", "tree:acknowledge 7-ab");
         assertThat(node.runtime.guests).isEmpty();
-        node.tree.files.put(report, "/nodes/n2/qemu-server/1000.conf\tchanged on both sides\n");
+        node.tree.texts().put(report, "/nodes/n2/qemu-server/1000.conf\tchanged on both sides\n");
         assertThat(node.power(100, "start")).isEqualTo("OK");
     }
 
     @Test
     void haNeitherMovesNorRecoversAGuestInAMergeConflict() throws Exception {
-        node.tree.files.put("priv/merge-conflicts/7-ab/report", "/nodes/n1/lxc/101.conf\tchanged on both sides\n");
+        node.tree.texts().put("priv/merge-conflicts/7-ab/report", "/nodes/n1/lxc/101.conf\tchanged on both sides\n");
         var control = TestNode.fake(GuestControl.class, (method, _) -> fail(method));
-        var runtime = new ContainerRuntime(new NodeIdentity(1, "n1"), node.tree.tree(), control, node.volumes);
+        var runtime = new ContainerRuntime(new NodeIdentity(1, "n1"), node.tree, control, node.volumes);
 
         assertThat(runtime.move("101", "n2", false, Duration.ZERO).orElseThrow())
                 .contains("tree:acknowledge 7-ab");
@@ -144,7 +144,7 @@ class PowerTest {
     @Test
     void anHaGuestOnlyChangesItsRequestedState() throws Exception {
         var requests = new ArrayList<String>();
-        node.tree.files.put("ha/resources.cfg", "vm: 100\n\tstate stopped\n");
+        node.tree.texts().put("ha/resources.cfg", "vm: 100\n\tstate stopped\n");
         node.manager.ha = () -> Optional.of(TestNode.fake(
                 HighAvailability.class,
                 (method, arguments) -> method.equals("manages") || requests.add(method + " " + arguments[1])));

@@ -76,14 +76,14 @@ class PrivilegesTest {
                 "Datastore.Audit /storage/local");
         assertNeeds(
                 "net0=virtio,bridge=br,tag=5", "VM.Config.Network /vms/100", "SDN.Use /sdn/zones/localnetwork/br/5");
-        node.tree.files.put("sdn/vnets.cfg", "vnet: blue\n\tzone lab\n");
+        node.tree.texts().put("sdn/vnets.cfg", "vnet: blue\n\tzone lab\n");
         assertNeeds(
                 "net1=virtio,bridge=blue,trunks=7",
                 "VM.Config.Network /vms/100",
                 "SDN.Use /sdn/zones/lab/blue",
                 "SDN.Use /sdn/zones/lab/blue/7");
         assertNeeds("tags=free", "VM.Config.Options /vms/100");
-        node.tree.files.put("datacenter.cfg", "registered-tags: backup\n");
+        node.tree.texts().put("datacenter.cfg", "registered-tags: backup\n");
         assertNeeds("tags=free;backup", "VM.Config.Options /vms/100", "Sys.Modify /");
     }
 
@@ -133,8 +133,8 @@ class PrivilegesTest {
 
     @Test
     void restrictsContainers() throws Exception {
-        node.tree.files.put("nodes/n1/lxc/200.conf", "features: fuse=1\nunprivileged: 1\n");
-        node.tree.files.put("nodes/n1/lxc/201.conf", "cores: 1\n");
+        node.tree.texts().put("nodes/n1/lxc/200.conf", "features: fuse=1\nunprivileged: 1\n");
+        node.tree.texts().put("nodes/n1/lxc/201.conf", "cores: 1\n");
         for (var setting : List.of(
                 "mp0=/etc,mp=/a", "dev0=/dev/sda", "lxc.cap.drop=x", "features=fuse=1,mknod=1", "delete=features")) {
             assertDenied(ADMINISTRATOR, 200, setting);
@@ -147,7 +147,7 @@ class PrivilegesTest {
 
     @Test
     void aPoolGrantsTheCreationOfUnprivilegedContainers() throws Exception {
-        node.tree.files.put("user.cfg", "pool:web:::\n");
+        node.tree.texts().put("user.cfg", "pool:web:::\n");
         node.volumes.existing.add("local:vztmpl/a.tar");
         var member =
                 user("VM.Allocate /pool/web", "VM.Config.Disk /pool/web", "Datastore.AllocateSpace /storage/local");

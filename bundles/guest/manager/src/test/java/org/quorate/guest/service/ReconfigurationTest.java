@@ -62,7 +62,7 @@ class ReconfigurationTest {
     void aRefusedWritePutsTheMediumBack() throws Exception {
         node.vm(101, "ide2: local:iso/a.iso,media=cdrom");
         node.power(101, "start");
-        node.tree.onSync = () -> node.tree.quorate = false;
+        node.tree.onSync = () -> node.tree.setQuorate(false);
         assertThatThrownBy(() -> node.set(ROOT, 101, "cdrom=none")).hasMessageContaining("quorum");
         assertThat(node.runtime.calls).endsWith("medium ide2 none", "medium ide2 local:iso/a.iso");
     }

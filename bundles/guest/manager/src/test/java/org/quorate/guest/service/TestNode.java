@@ -49,8 +49,8 @@ final class TestNode {
         Object call(String method, Object[] arguments) throws Exception;
     }
 
-    final FakeFiles tree = new FakeFiles();
-    final FakeVolumes volumes = new FakeVolumes(tree.files);
+    final SyncingTree tree = new SyncingTree();
+    final FakeVolumes volumes = new FakeVolumes(tree.texts());
     final FakeRuntime runtime = new FakeRuntime();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<String> taskLog = new CopyOnWriteArrayList<>();
@@ -65,11 +65,12 @@ final class TestNode {
     TestNode(Path root) throws IOException {
         this.root = root;
         Files.writeString(root.resolve("boot_id"), "first\n");
-        tree.files.put(
-                "storage.cfg",
-                "dir: local\n\tpath /a\n\tcontent images,rootdir,iso,vztmpl\n\ndir: full\n\tpath /b\n\ndir: isos\n\tpath /c\n\tcontent iso\n");
+        tree.texts()
+                .put(
+                        "storage.cfg",
+                        "dir: local\n\tpath /a\n\tcontent images,rootdir,iso,vztmpl\n\ndir: full\n\tpath /b\n\ndir: isos\n\tpath /c\n\tcontent iso\n");
         host = new GuestHost(
-                new GuestFiles(tree.tree(), "n1"),
+                new GuestFiles(tree, "n1"),
                 new Reservations(),
                 _ -> Optional.of(runtime),
                 () -> Optional.<Volumes>of(volumes).filter(_ -> hasStorage),
@@ -121,8 +122,10 @@ final class TestNode {
         manager.accounts = fake(Accounts.class, (method, arguments) -> {
             var users = UserConfig.parse(read("user.cfg"));
             if (method.equals("change")) {
-                tree.files.put(
-                        "user.cfg", ((Accounts.Change) arguments[0]).of(users).text());
+                tree.texts()
+                        .put(
+                                "user.cfg",
+                                ((Accounts.Change) arguments[0]).of(users).text());
             }
             return users;
         });
@@ -140,12 +143,12 @@ final class TestNode {
     }
 
     String read(String path) {
-        return tree.files.getOrDefault(path, "");
+        return tree.texts().getOrDefault(path, "");
     }
 
     /** Writes the file of a virtual machine, and creates its volumes. */
     void vm(long id, String... lines) {
-        tree.files.put(GuestType.QEMU.path("n1", id), String.join("\n", lines) + "\n");
+        tree.texts().put(GuestType.QEMU.path("n1", id), String.join("\n", lines) + "\n");
         Stream.of(lines)
                 .map(line -> line.replaceFirst("^[^ ]* ", "").split(",", 2)[0])
                 .filter(volume -> volume.matches("local:.*|/.*"))
@@ -157,7 +160,7 @@ final class TestNode {
     }
 
     void set(Caller caller, long id, String... pairs) throws GuestException, InterruptedException {
-        var type = tree.files.containsKey(GuestType.LXC.path("n1", id)) ? "lxc" : "qemu";
+        var type = tree.texts().containsKey(GuestType.LXC.path("n1", id)) ? "lxc" : "qemu";
         manager.configure(caller, type, id, parameters(pairs), _ -> {});
     }
 

@@ -1,10 +1,8 @@
 package org.quorate.guest.qemu;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.guest.qemu.config.Host.Tap;
 import org.quorate.guest.qemu.config.Nic;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
+import org.quorate.plugin.kit.MemoryTree;
 
 class MachinesTest {
     private final Machines machines;
@@ -60,13 +56,8 @@ class MachinesTest {
     @Test
     void aVmThatReliesOnTheFirewallIsRefusedWithoutTheBundle() throws Exception {
         var files = Set.of("firewall/cluster.fw", "firewall/100.fw");
-        var tree = (ClusterTree) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, _, arguments) -> {
-                    if (!files.contains(arguments[0])) {
-                        throw new TreeException(TreeError.ENOENT, "no such entry");
-                    }
-                    return "[OPTIONS]\nenable: 1\n".getBytes(UTF_8);
-                });
+        var tree = new MemoryTree();
+        files.forEach(file -> tree.texts().put(file, "[OPTIONS]\nenable: 1\n"));
         var nics = List.of(new Nic(0, "virtio", "02:00:00:00:00:01", "vmbr0", 0, 0, 1, false, true));
         var ports = GuestFirewall.ports(nics, Map.of("net0", new Tap("tap100i0", 1500)));
 

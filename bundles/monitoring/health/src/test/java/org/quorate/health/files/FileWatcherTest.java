@@ -3,96 +3,42 @@ package org.quorate.health.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.health.Finding;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
-import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
-import org.quorate.tree.TreeWatch;
 
 class FileWatcherTest {
-    private final Map<String, TreeEntry> entries = new TreeMap<>();
-    private final Map<String, String> contents = new HashMap<>();
-    private final Map<Runnable, String> watches = new HashMap<>();
     private final List<TreeEntry> listed = new ArrayList<>();
     private final List<String> checked = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final FileWatcher watcher = new FileWatcher(tree(), tasks::add, (_, line) -> log.add(line));
-    private long version;
-
-    private ClusterTree tree() {
-        return (ClusterTree) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {ClusterTree.class},
-                (_, method, args) -> switch (method.getName()) {
-                    case "entry" -> existing(entries, args[0]);
-                    case "content" -> existing(contents, args[0]).getBytes(UTF_8);
-                    case "list" -> {
-                        var children = entries.values().stream()
-                                .filter(entry -> entry.parent() == (long) args[0])
-                                .toList();
-                        listed.addAll(children);
-                        yield children;
-                    }
-                    case "watch" -> {
-                        watches.put((Runnable) args[1], (String) args[0]);
-                        yield (TreeWatch) () -> watches.remove(args[1]);
-                    }
-                    default -> throw new UnsupportedOperationException(method.getName());
-                });
-    }
-
-    private static <T> T existing(Map<String, T> values, Object path) throws TreeException {
-        var value = values.get(path);
-        if (value == null) {
-            throw new TreeException(TreeError.ENOENT, path + " does not exist");
+    private final MemoryTree tree = new MemoryTree() {
+        @Override
+        public List<TreeEntry> list(long inode) throws TreeException {
+            var children = super.list(inode);
+            listed.addAll(children);
+            return children;
         }
-        return value;
-    }
-
-    private long create(String path, TreeEntry.Kind kind) {
-        int slash = path.lastIndexOf('/');
-        long parent = slash < 0 ? 0 : create(path.substring(0, slash), TreeEntry.Kind.DIRECTORY);
-        version++;
-        long inode = entries.containsKey(path)
-                ? Objects.requireNonNull(entries.get(path)).inode()
-                : version;
-        entries.put(path, new TreeEntry(inode, parent, path.substring(slash + 1), kind, 0, version, 0, 0));
-        return inode;
-    }
+    };
+    private final FileWatcher watcher = new FileWatcher(tree, tasks::add, (_, line) -> log.add(line));
 
     private void put(String path, String content) {
-        create(path, TreeEntry.Kind.FILE);
-        contents.put(path, content);
-        fire(path);
+        tree.texts().put(path, content);
     }
 
     private void delete(String path) {
-        entries.keySet().removeIf(other -> (other + "/").startsWith(path + "/"));
-        contents.keySet().retainAll(entries.keySet());
-        fire(path);
-    }
-
-    private void fire(String path) {
-        watches.forEach((callback, watched) -> {
-            if ((path + "/").startsWith(watched + "/") || watched.startsWith(path + "/")) {
-                callback.run();
-            }
-        });
+        tree.paths().reversed().stream()
+                .filter(other -> (other + "/").startsWith(path + "/"))
+                .forEach(other -> tree.delete(other).join());
     }
 
     /** Registers a check that reports each line that begins with "bad", and fails on the content "throw". */
@@ -198,6 +144,6 @@ class FileWatcherTest {
         assertThat(findings()).hasSize(1);
         watcher.remove("nodes/*/x");
         assertThat(findings()).isEmpty();
-        assertThat(watches).isEmpty();
+        assertThat(tree.watched()).isEmpty();
     }
 }

@@ -1,12 +1,9 @@
 package org.quorate.inventory.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
@@ -14,9 +11,7 @@ import org.quorate.access.UserConfig;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
+import org.quorate.plugin.kit.MemoryTree;
 
 class InventoryTest {
     private final Map<String, String> files = new HashMap<>(Map.of(".vmlist", """
@@ -48,12 +43,8 @@ class InventoryTest {
 
     /** The second node is offline. */
     private ResourceReader inventory(String accounts) {
-        var tree = (ClusterTree) Proxy.newProxyInstance(
-                ClusterTree.class.getClassLoader(),
-                new Class<?>[] {ClusterTree.class},
-                (_, _, words) -> Optional.ofNullable(files.get(words[0]))
-                        .orElseThrow(() -> new TreeException(TreeError.ENOENT, "there is none"))
-                        .getBytes(UTF_8));
+        var tree = new MemoryTree();
+        tree.texts().putAll(files);
         return new ResourceReader(
                 new ClusterFiles(tree),
                 UserConfig.parse(accounts),

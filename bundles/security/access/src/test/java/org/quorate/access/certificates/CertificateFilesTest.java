@@ -18,17 +18,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.CertificatesException;
 import org.quorate.access.MadeCertificate;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.Pem;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
 import org.quorate.health.Finding;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.ClusterTree;
 
 class CertificateFilesTest {
     private final MemoryTree memory = new MemoryTree();
     private final Map<String, byte[]> files = memory.files();
-    private final ClusterTree tree = memory.tree;
+    private final ClusterTree tree = memory;
     private InetAddress management = InetAddress.ofLiteral("127.0.0.7");
     private CertificateFiles certificates = certificates("n1");
 
@@ -97,7 +97,7 @@ class CertificateFilesTest {
         node.verify(authority.getPublicKey());
         assertThat(node.getSubjectAlternativeNames().toString()).contains("localhost", "n2", "127.0.0.7");
         assertThat(node.getNotAfter()).isBefore(authority.getNotAfter());
-        assertThat(files).doesNotContainKey("priv/lock/pve-root-ca");
+        assertThat(memory.paths()).doesNotContain("priv/lock/pve-root-ca");
 
         assertThat(certificates.fingerprint("n1")).isPresent().isNotEqualTo(certificates.fingerprint("n2"));
         assertThat(certificates.fingerprint("n3")).isEmpty();
@@ -221,7 +221,7 @@ class CertificateFilesTest {
     void whoIsInterruptedLeavesNoLock() {
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> certificates.update(false)).isInstanceOf(InterruptedException.class);
-        assertThat(files).doesNotContainKeys("priv/lock/pve-root-ca", "pve-root-ca.pem");
+        assertThat(memory.paths()).doesNotContain("priv/lock/pve-root-ca", "pve-root-ca.pem");
     }
 
     @Test

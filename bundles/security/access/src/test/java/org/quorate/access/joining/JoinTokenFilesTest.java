@@ -15,12 +15,12 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.JoinTokens.Step;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 
 class JoinTokenFilesTest {
     private final MemoryTree memory = new MemoryTree();
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
-    private final JoinTokenFiles tokens = new JoinTokenFiles(memory.tree, () -> now);
+    private final JoinTokenFiles tokens = new JoinTokenFiles(memory, () -> now);
 
     @Test
     @SuppressWarnings("deprecation")
@@ -52,7 +52,7 @@ class JoinTokenFilesTest {
 
     /** Asks a new instance, as another node or a restarted one would. */
     private List<Step> permitted(String token, String node) {
-        var other = new JoinTokenFiles(memory.tree, () -> now);
+        var other = new JoinTokenFiles(memory, () -> now);
         return Stream.of(Step.values())
                 .filter(step -> catchThrowable(() -> other.verify(token, node, step)) == null)
                 .toList();

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.AccessRefusedException;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterMembers;
+import org.quorate.plugin.kit.MemoryTree;
 
 class SshKeyFilesTest {
     private static final String FIRST = "ssh-ed25519 AAAAC3first root@n1";
@@ -21,7 +21,7 @@ class SshKeyFilesTest {
 
     private SshKeyFiles of(String node) {
         var members = new ClusterMembers(1, List.of(new ClusterMembers.ResolvedNode(1, node, 1, new TreeMap<>())));
-        return new SshKeyFiles(memory.tree, (ActiveConfiguration) Proxy.newProxyInstance(
+        return new SshKeyFiles(memory, (ActiveConfiguration) Proxy.newProxyInstance(
                 ActiveConfiguration.class.getClassLoader(),
                 new Class<?>[] {ActiveConfiguration.class},
                 (_, _, _) -> members));

@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.files.FileProblem;
 
 class AccountFileCheckTest {
@@ -119,7 +119,7 @@ class AccountFileCheckTest {
         var mark = "\u00EF\u00BB\u00BF";
         memory.files()
                 .put("f", (mark + "a:1:\r\n# J\u00F6rg\r\n\r\nba:2:\r\na:3:\r\nb:4:\r\nunknown").getBytes(ISO_8859_1));
-        var files = new TreeFiles(memory.tree);
+        var files = new TreeFiles(memory);
         files.replaceLine("f", "a:", "a:5:");
         files.removeLine("f", "b:");
         assertThat(new String(memory.files().getOrDefault("f", new byte[0]), ISO_8859_1))

@@ -4,24 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.UserConfig.Kind;
-import org.quorate.access.files.MemoryTree;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
+import org.quorate.plugin.kit.MemoryTree;
 
 class AccountFilesTest {
     private static final String USER = "ann@pve";
     private static final String TOKEN = USER + "!watch";
 
     private final MemoryTree memory = new MemoryTree();
-    private final AccountFiles accounts = new AccountFiles(memory.tree);
-    private final UserDirectory users = new UserDirectory(memory.tree);
+    private final AccountFiles accounts = new AccountFiles(memory);
+    private final UserDirectory users = new UserDirectory(memory);
 
     private String file(String path) {
         return new String(memory.files().getOrDefault(path, new byte[0]), UTF_8);
@@ -59,18 +54,13 @@ class AccountFilesTest {
                     throw new AccessRefusedException("no");
                 }))
                 .hasMessage("no");
-        assertThat(memory.files()).doesNotContainKeys("user.cfg", "priv/lock/file-user_cfg");
+        assertThat(memory.paths()).doesNotContain("user.cfg", "priv/lock/file-user_cfg");
     }
 
     @Test
     void withoutQuorumTheRefusalNamesTheFile() {
-        var tree = (ClusterTree) Proxy.newProxyInstance(
-                ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("update")) {
-                        return InvocationHandler.invokeDefault(self, method, arguments);
-                    }
-                    throw new TreeException(TreeError.EACCES, "mkdir priv/lock/file-user_cfg: no quorum");
-                });
+        var tree = new MemoryTree();
+        tree.setQuorate(false);
         assertThatThrownBy(() -> new AccountFiles(tree).change(present -> present))
                 .hasMessage("cannot change user.cfg: no quorum; run 'pvecm explain' to see why");
         assertThatThrownBy(() -> tree.update("storage.cfg", content -> content))

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.Ticket;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.Pem;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** Logins below Proxmox VE, compared with the output of OpenSSL in the resource directory {@code proxmox}. */
 class BelowProxmoxTest {
@@ -24,7 +24,7 @@ class BelowProxmoxTest {
 
     private final MemoryTree memory = new MemoryTree();
     private Instant now = Instant.ofEpochSecond(0x6B49D200);
-    private final UserDirectory defaultNode = new UserDirectory(memory.tree, () -> now);
+    private final UserDirectory defaultNode = new UserDirectory(memory, () -> now);
     private UserDirectory node;
     private String ticket;
     private String token;
@@ -32,7 +32,7 @@ class BelowProxmoxTest {
     @BeforeEach
     void setUp() throws IOException {
         System.setProperty(MODE, "true");
-        node = new UserDirectory(memory.tree, () -> now);
+        node = new UserDirectory(memory, () -> now);
         ticket = resource("ticket").strip();
         token = resource("token").strip();
         put("user.cfg", "user:ann@pve:1:0::::::\nuser:bob@pve:1:0::::::\n");
@@ -69,10 +69,10 @@ class BelowProxmoxTest {
     @ValueSource(strings = {"pkcs1", "pkcs8"})
     void aLoginMatchesOpenSslAndWritesNothingAlthoughTheKeyIsOld(String form) throws Exception {
         installKey(form);
-        var before = Map.copyOf(memory.files());
+        var before = Map.copyOf(memory.texts());
         assertThat(login("ann@pve")).isEqualTo(new Ticket("ann@pve", ticket, token));
         assertThat(node.ofTicket(ticket).getName()).isEqualTo("ann@pve");
-        assertThat(memory.files()).isEqualTo(before);
+        assertThat(memory.texts()).isEqualTo(before);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
 import org.quorate.access.UserConfig.Kind;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.access.RealmPasswords;
 
 /** When a password is not sufficient, and when a session must end. */
@@ -23,15 +24,17 @@ class LoginRulesTest {
     private static final String HASH = "$5$abcdefgh$AVKsPBNtNFkXXKvvkrPMobKUZbm0i7P2XfVbwGW9BS/";
     private static final String HERE = "127.0.0.1";
 
+    private static final AtomicInteger SECONDS = new AtomicInteger();
+
     /** Shared, because generating the ticket key takes long. */
-    private static final MemoryTree MEMORY = new MemoryTree();
+    private static final MemoryTree MEMORY = new MemoryTree(() -> Instant.ofEpochSecond(SECONDS.get()));
 
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
-    private final UserDirectory users = new UserDirectory(MEMORY.tree, () -> now);
+    private final UserDirectory users = new UserDirectory(MEMORY, () -> now);
 
     @BeforeEach
     void setUp() {
-        MEMORY.seconds.set((int) now.getEpochSecond());
+        SECONDS.set((int) now.getEpochSecond());
         account("1:0:::::");
         put("priv/shadow.cfg", "ann:" + HASH + ":\n");
         put("priv/token.cfg", "ann@pve!t 5e1c\n");
@@ -140,7 +143,7 @@ class LoginRulesTest {
         users.setPassword("root@pam@pve", "another");
         assertThatThrownBy(() -> users.login("root@pam", "another", HERE)).hasMessage("authentication failure");
         assertThatThrownBy(() -> users.login("root@pam@pve", PASSWORD, HERE)).hasMessage("authentication failure");
-        new AccountFiles(MEMORY.tree).change(file -> file.with(Kind.USER, "ann@example.org", Map.of("enable", "1")));
+        new AccountFiles(MEMORY).change(file -> file.with(Kind.USER, "ann@example.org", Map.of("enable", "1")));
         assertThatThrownBy(() -> users.login("ann@example.org", PASSWORD, HERE)).hasMessage("authentication failure");
         assertThat(users.login("ann@example.org@pve", PASSWORD, HERE).user()).isEqualTo("ann@example.org@pve");
     }

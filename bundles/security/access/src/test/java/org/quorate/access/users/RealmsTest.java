@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.AccessRefusedException;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.containment.PluginFaults;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.access.RealmPasswords;
 
 class RealmsTest {
@@ -29,7 +29,7 @@ class RealmsTest {
     private Realms realms(String lines, Duration timeout) {
         var memory = new MemoryTree();
         memory.files().put("domains.cfg", ("ldap: corp\n\tserver1 a\n" + lines).getBytes(UTF_8));
-        var realms = new Realms(new TreeFiles(memory.tree), timeout);
+        var realms = new Realms(new TreeFiles(memory), timeout);
         realms.add((realm, _, _) -> modes.add(realm.value("mode").orElse("ldap")), Map.of(RealmPasswords.TYPE, "ldap"));
         return realms;
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,9 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig.Kind;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.health.Severity;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.files.FileProblem;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
@@ -40,8 +41,10 @@ class SecondFactorsTest {
             \t"ann@pve":{"totp":[{"id":"a1","extra":[1],"entry":"%s"}],
             \t"webauthn":[{"id":"w","entry":{"counter":7}}]}}}""".formatted(URI);
 
+    private static final AtomicInteger SECONDS = new AtomicInteger();
+
     /** Shared, because generating the ticket key takes long. */
-    private static final MemoryTree MEMORY = new MemoryTree();
+    private static final MemoryTree MEMORY = new MemoryTree(() -> Instant.ofEpochSecond(SECONDS.get()));
 
     private Set<String> failing = Set.of();
     private final ClusterTree tree = (ClusterTree) Proxy.newProxyInstance(
@@ -54,7 +57,7 @@ class SecondFactorsTest {
                     throw refusal;
                 }
                 try {
-                    return method.invoke(MEMORY.tree, arguments);
+                    return method.invoke(MEMORY, arguments);
                 } catch (InvocationTargetException e) {
                     throw e.getCause();
                 }
@@ -68,7 +71,7 @@ class SecondFactorsTest {
 
     @BeforeEach
     void setUp() {
-        MEMORY.seconds.set((int) now.getEpochSecond());
+        SECONDS.set((int) now.getEpochSecond());
         keys("x");
         put("priv/shadow.cfg", "ann:" + HASH + ":\nbob:" + HASH + ":\n");
         put("priv/tfa.cfg", FILE);
@@ -85,7 +88,7 @@ class SecondFactorsTest {
     }
 
     private static String text(String path) {
-        return new TreeFiles(MEMORY.tree).text(path);
+        return new TreeFiles(MEMORY).text(path);
     }
 
     private String code() {

@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.LocalCredentials;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 
 class SignedCredentialsTest {
     private final MemoryTree memory = new MemoryTree();
     private Instant now = Instant.ofEpochSecond(1000);
-    private final SignedCredentials issuer = new SignedCredentials(new TicketKeys(memory.tree), () -> now);
-    private final SignedCredentials otherNode = new SignedCredentials(new TicketKeys(memory.tree), () -> now);
+    private final SignedCredentials issuer = new SignedCredentials(new TicketKeys(memory), () -> now);
+    private final SignedCredentials otherNode = new SignedCredentials(new TicketKeys(memory), () -> now);
 
     @Test
     void aCredentialIsValidOnAllNodesForItsScopeAndTime() throws Exception {

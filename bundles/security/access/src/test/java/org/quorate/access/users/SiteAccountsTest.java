@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.access.UserConfig.Kind;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 
 /** Reads {@code user.cfg} as a Proxmox VE site writes it. */
 class SiteAccountsTest {
@@ -36,8 +36,8 @@ class SiteAccountsTest {
     void theRealmStartsAtTheLastAtSign() throws Exception {
         var memory = new MemoryTree();
         memory.files().put("user.cfg", SITE.getBytes(UTF_8));
-        var accounts = new AccountFiles(memory.tree);
-        var users = new UserDirectory(memory.tree);
+        var accounts = new AccountFiles(memory);
+        var users = new UserDirectory(memory);
         users.setPassword(ANN, "a long secret");
         var ticket = users.login(ANN, "a long secret", "127.0.0.1").text();
         assertThat(users.ofTicket(ticket).may("VM.Audit", "/vms/100")).isTrue();

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
@@ -24,7 +24,8 @@ import org.quorate.tree.TreeException;
 
 /** Each {@link TicketKeys} stands for a node. A caller that finds the cluster's lock taken has its timeout expire. */
 class TicketKeysTest {
-    private final MemoryTree memory = new MemoryTree();
+    private final AtomicInteger seconds = new AtomicInteger();
+    private final MemoryTree memory = new MemoryTree(() -> Instant.ofEpochSecond(seconds.get()));
     private final AtomicBoolean locked = new AtomicBoolean();
     private final AtomicInteger generated = new AtomicInteger();
     private volatile String refusedPath = "";
@@ -38,7 +39,7 @@ class TicketKeysTest {
                     return CompletableFuture.failedFuture(new TreeException(TreeError.EACCES, "no quorum"));
                 }
                 try {
-                    return method.invoke(memory.tree, arguments);
+                    return method.invoke(memory, arguments);
                 } catch (InvocationTargetException e) {
                     throw e.getCause();
                 }
@@ -69,7 +70,7 @@ class TicketKeysTest {
     }
 
     private Instant now() {
-        return Instant.ofEpochSecond(memory.seconds.get());
+        return Instant.ofEpochSecond(seconds.get());
     }
 
     private String login(TicketKeys keys) throws Exception {
@@ -83,7 +84,7 @@ class TicketKeysTest {
 
     private void expireKey() throws Exception {
         login(node);
-        memory.seconds.addAndGet((int) Duration.ofHours(25).toSeconds());
+        seconds.addAndGet((int) Duration.ofHours(25).toSeconds());
     }
 
     @Test

@@ -9,10 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.AccessRefusedException;
-import org.quorate.access.files.MemoryTree;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.access.RealmException;
 import org.quorate.spi.access.RealmPasswords;
 
@@ -21,9 +22,10 @@ class UserDirectoryTest {
     private static final String SECRET = "correct horse";
     private static final String HERE = "127.0.0.1";
 
-    private final MemoryTree memory = new MemoryTree();
+    private final AtomicInteger seconds = new AtomicInteger();
+    private final MemoryTree memory = new MemoryTree(() -> Instant.ofEpochSecond(seconds.get()));
     private Instant now = Instant.ofEpochSecond(1_800_000_000);
-    private final UserDirectory users = new UserDirectory(memory.tree, () -> now);
+    private final UserDirectory users = new UserDirectory(memory, () -> now);
 
     @BeforeEach
     void setUp() throws Exception {
@@ -33,7 +35,7 @@ class UserDirectoryTest {
 
     private void go(Duration time) {
         now = now.plus(time);
-        memory.seconds.set((int) now.getEpochSecond());
+        seconds.set((int) now.getEpochSecond());
     }
 
     private void put(String path, String text) {
@@ -135,7 +137,7 @@ class UserDirectoryTest {
     @Test
     void whoChangesTheAddressIsStoppedAndLocksNobodyOutWhoHasBeenThere() throws Exception {
         users.login(ROOT, SECRET, HERE);
-        var again = new UserDirectory(memory.tree, () -> now);
+        var again = new UserDirectory(memory, () -> now);
         for (int i = 0; i < 20; i++) {
             int host = i;
             assertThatThrownBy(() -> again.login(ROOT, "wrong", "192.0.2." + host))

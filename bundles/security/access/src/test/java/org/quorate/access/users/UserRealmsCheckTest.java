@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.access.files.MemoryTree;
 import org.quorate.health.Finding;
+import org.quorate.plugin.kit.MemoryTree;
 
 class UserRealmsCheckTest {
     @Test
     void usersOfAMissingRealmAreReportedUntilItExists() {
         var memory = new MemoryTree();
-        var check = new UserRealmsCheck(memory.tree);
+        var check = new UserRealmsCheck(memory);
         assertThat(check.check()).isEmpty();
 
         var users =

@@ -1,10 +1,8 @@
 package org.quorate.firewall.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.firewall.rules.Sites.ENABLED;
 
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,13 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeWatch;
+import org.quorate.plugin.kit.MemoryTree;
 
 @Timeout(60)
 class FirewallServiceTest {
-    private final Map<String, String> files = new ConcurrentHashMap<>();
-    private final Map<String, Runnable> watches = new ConcurrentHashMap<>();
+    private final MemoryTree tree = new MemoryTree();
     private final BlockingQueue<String> scripts = new LinkedBlockingQueue<>();
 
     @Test
@@ -39,11 +34,11 @@ class FirewallServiceTest {
         Files.createDirectories(home.state());
         var nodes = new OneNode();
         var service = new FirewallService(
-                home, new Sources(tree(), nodes, null, null), nodes, new RecordingKernel(), Duration.ofDays(1));
+                home, new Sources(tree, nodes, null, null), nodes, new RecordingKernel(), Duration.ofDays(1));
         try {
             service.setEnforce(true);
             awaitScript("delete table");
-            assertThat(watches).containsOnlyKeys("firewall", "nodes/n1/host.fw", "datacenter.cfg");
+            assertThat(tree.watched()).containsOnly("firewall", "nodes/n1/host.fw", "datacenter.cfg");
 
             write("firewall/cluster.fw", ENABLED + "policy_in: ACCEPT\n[RULES]\nIN DROP -p tcp -dport 4711\n");
             awaitScript("4711");
@@ -52,34 +47,17 @@ class FirewallServiceTest {
         } finally {
             service.close();
         }
-        assertThat(watches).isEmpty();
+        assertThat(tree.watched()).isEmpty();
     }
 
     private void write(String path, String text) {
-        files.put(path, text);
-        watches.forEach((watched, onChange) -> {
-            if (path.startsWith(watched)) {
-                onChange.run();
-            }
-        });
+        tree.texts().put(path, text);
     }
 
     private void awaitScript(String part) throws InterruptedException {
         while (!scripts.take().contains(part)) {
             // an earlier script
         }
-    }
-
-    private ClusterTree tree() {
-        return (ClusterTree) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
-                    var path = (String) arguments[0];
-                    if (method.getName().equals("watch")) {
-                        watches.put(path, (Runnable) arguments[1]);
-                        return (TreeWatch) () -> watches.remove(path);
-                    }
-                    return files.getOrDefault(path, "").getBytes(UTF_8);
-                });
     }
 
     private record OneNode() implements KnownNodes {

@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,16 +44,14 @@ import org.quorate.guest.qemu.replication.QemuImages;
 import org.quorate.health.Finding;
 import org.quorate.peer.PeerConnection;
 import org.quorate.peer.Peers;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.storage.ReplicationStatus;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.FileEdit;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeStatus;
+import org.quorate.tree.TreeException;
 
 /** Nodes in one process, with real files and sockets, one shared cluster file system, and VM 100. */
 final class TestCluster {
@@ -70,11 +67,23 @@ final class TestCluster {
         void run() throws Exception;
     }
 
-    final Map<String, String> files = new ConcurrentHashMap<>();
+    /** The configuration of the VM follows {@link #owner} and {@link #settings}. */
+    final MemoryTree tree = new MemoryTree() {
+        @Override
+        public boolean has(String path) {
+            return isGuest(path) || super.has(path);
+        }
+
+        @Override
+        public byte[] content(String path) throws TreeException {
+            return isGuest(path) ? configuration().getBytes(UTF_8) : super.content(path);
+        }
+    };
+
+    final Map<String, String> files = tree.texts();
     final Map<String, String> settings = new ConcurrentHashMap<>();
     final Map<String, Node> nodes = new TreeMap<>();
     final List<String> events = new CopyOnWriteArrayList<>();
-    final ClusterTree tree = fake(ClusterTree.class, this::tree);
     final List<Thread> receivers = new CopyOnWriteArrayList<>();
     volatile String owner = "a";
     volatile Instant now = Instant.parse("2026-01-05T10:01:00Z");
@@ -90,6 +99,8 @@ final class TestCluster {
     TestCluster(Path root) {
         files.put("replication.cfg", "local: 100-0\n\tsource a\n\ttarget b\n");
         List.of("a", "b", "c").forEach(name -> nodes.put(name, new Node(name, root.resolve(name))));
+        tree.mkdir("nodes").join();
+        nodes.keySet().forEach(name -> tree.mkdir("nodes/" + name).join());
     }
 
     Node node(String name) {
@@ -103,34 +114,14 @@ final class TestCluster {
                 (_, method, arguments) -> methods.call(method.getName(), arguments)));
     }
 
-    private Object tree(String method, Object[] arguments) throws Exception {
-        return switch (method) {
-            case "has" -> text((String) arguments[0]).isPresent();
-            case "content" -> text((String) arguments[0]).orElseThrow().getBytes(UTF_8);
-            case "entry" -> entry("nodes");
-            case "list" -> nodes.keySet().stream().map(TestCluster::entry).toList();
-            case "delete" -> CompletableFuture.completedFuture(files.remove((String) arguments[0]) == null ? 0L : 1L);
-            case "sync" -> CompletableFuture.completedFuture(1L);
-            case "status" -> new TreeStatus(1, 1, 1, 1, 1, true, "synced", List.of(1), "");
-            case "update" -> {
-                var before = text((String) arguments[0]).orElse("").getBytes(UTF_8);
-                files.put((String) arguments[0], new String(((FileEdit<?>) arguments[1]).apply(before), UTF_8));
-                yield true;
-            }
-            default -> throw new UnsupportedOperationException(method);
-        };
+    private boolean isGuest(String path) {
+        return path.equals(GuestType.QEMU.path(owner, VM));
     }
 
-    private static TreeEntry entry(String name) {
-        return new TreeEntry(1, 0, name, TreeEntry.Kind.DIRECTORY, 0, 0, 0, 0);
-    }
-
-    private Optional<String> text(String path) {
-        return path.equals(GuestType.QEMU.path(owner, VM))
-                ? Optional.of(settings.entrySet().stream()
-                        .map(setting -> setting.getKey() + ": " + setting.getValue() + "\n")
-                        .collect(Collectors.joining()))
-                : Optional.ofNullable(files.get(path));
+    private String configuration() {
+        return settings.entrySet().stream()
+                .map(setting -> setting.getKey() + ": " + setting.getValue() + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Creates a disk on the owner, and returns its ID. */

@@ -78,9 +78,9 @@ class FileStorageTest {
     void sharedStorageChangesOnlyWithQuorum() throws Exception {
         var subvol = allocate(node, "all", "", "subvol");
         var file = Files.writeString(subvol.path().resolve("data"), "kept");
-        site.quorate = false;
+        site.tree.setQuorate(false);
         assertThatThrownBy(() -> allocate(node, "all", "", ""))
-                .hasMessageContaining("cluster lock storage-all: no quorum");
+                .hasMessageContaining("cluster lock storage-all: mkdir priv/lock/storage-all: no quorum");
         assertThatThrownBy(() -> node.free(subvol.id())).hasMessageContaining("no quorum");
         assertThat(file).hasContent("kept");
     }

@@ -1,44 +1,31 @@
 package org.quorate.storage.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageStatus;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
-import org.quorate.storage.driver.KeyedLocks;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.Mounts;
 import org.quorate.storage.driver.StorageTools;
-import org.quorate.tree.ClusterLock;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
 
 /** A cluster file system in memory, and nodes whose programs and mount table are files of the test. */
 final class Site {
-    final Map<String, String> files = new ConcurrentHashMap<>();
-    final KeyedLocks locks = new KeyedLocks();
+    final MemoryTree tree = new MemoryTree();
+    final Map<String, String> files = tree.texts();
     final Path directory;
-    final ClusterTree tree;
-    volatile boolean quorate = true;
-
-    private final List<String> inodes = new ArrayList<>();
 
     Site(Path directory, String config) throws IOException {
         this.directory = directory;
@@ -46,7 +33,7 @@ final class Site {
         Files.createDirectories(directory.resolve("bin"));
         Files.writeString(directory.resolve("mounts"), "");
         Files.writeString(directory.resolve("calls"), "");
-        tree = fake(ClusterTree.class, this::answer);
+        tree.watch("priv/lock", this::showLocks);
     }
 
     interface Answers {
@@ -98,47 +85,18 @@ final class Site {
         return Files.write(file, content);
     }
 
-    private Object answer(String method, Object[] arguments) throws Exception {
-        var noQuorum = new TreeException(TreeError.EBUSY, "no quorum");
-        return switch (method) {
-            case "has" -> files.containsKey((String) arguments[0]);
-            case "content" ->
-                Optional.ofNullable(files.get((String) arguments[0]))
-                        .orElseThrow(() -> new TreeException(TreeError.ENOENT, "no such entry"))
-                        .getBytes(UTF_8);
-            case "sync" -> quorate ? CompletableFuture.completedFuture(1L) : CompletableFuture.failedFuture(noQuorum);
-            case "entry" -> {
-                inodes.add(arguments[0] + "/");
-                yield entry(inodes.size() - 1, "");
+    /** Keeps a file {@code NAME.lock} for each held lock, which a script can test. */
+    private void showLocks() {
+        try (var markers = Files.newDirectoryStream(directory, "*.lock")) {
+            for (var marker : markers) {
+                Files.delete(marker);
             }
-            case "list" -> {
-                var prefix = inodes.get(((Long) arguments[0]).intValue());
-                yield files.keySet().stream()
-                        .filter(path -> path.startsWith(prefix))
-                        .map(path -> entry(0, path.substring(prefix.length()).split("/", 2)[0]))
-                        .distinct()
-                        .toList();
+            for (var lock : tree.locks()) {
+                Files.createFile(directory.resolve(lock.name() + ".lock"));
             }
-            case "lock" -> {
-                var name = (String) arguments[0];
-                if (!quorate || !locks.acquire(name, (Duration) arguments[1])) {
-                    throw noQuorum;
-                }
-                var marker = Files.createFile(directory.resolve(name + ".lock"));
-                yield fake(ClusterLock.class, (call, _) -> {
-                    if (call.equals("close")) {
-                        Files.delete(marker);
-                        locks.release(name);
-                    }
-                    return quorate;
-                });
-            }
-            default -> throw new UnsupportedOperationException(method);
-        };
-    }
-
-    private static TreeEntry entry(long inode, String name) {
-        return new TreeEntry(inode, 0, name, TreeEntry.Kind.values()[0], 0, 0, 0, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Volume allocate(Volumes node, String storage, String name, String format)

@@ -1,6 +1,5 @@
 package org.quorate.guest.qemu.layout;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.guest.qemu.config.Layout.PROXMOX;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.quorate.events.Event;
 import org.quorate.events.EventLog;
@@ -25,37 +23,18 @@ import org.quorate.events.Severity;
 import org.quorate.events.Timeline;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.Layout;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
+import org.quorate.plugin.kit.MemoryTree;
 
 class LayoutsTest {
     private static final String RECORD = "qemu-layout/100";
 
-    private final Map<String, String> files = new HashMap<>();
     private final Map<String, String> settings = new HashMap<>();
     private final List<Timeline.Entry> events = new ArrayList<>();
     private final List<Timeline.Source> sources = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private int now;
-    private int written;
 
-    private final ClusterTree tree = fake(ClusterTree.class, (_, method, arguments) -> switch (method.getName()) {
-        case "has", "makeFolders" -> files.containsKey((String) arguments[0]);
-        case "entry" -> new TreeEntry(1, 0, "100", TreeEntry.Kind.FILE, 0, 0, written, 0);
-        case "content" ->
-            Optional.ofNullable(files.get((String) arguments[0]))
-                    .orElseThrow(() -> new TreeException(TreeError.ENOENT, "no such file"))
-                    .getBytes(UTF_8);
-        case "put" -> {
-            files.put((String) arguments[0], new String((byte[]) arguments[1], UTF_8));
-            written = now;
-            yield CompletableFuture.completedFuture(1L);
-        }
-        default -> throw new UnsupportedOperationException(method.getName());
-    });
-
+    private final MemoryTree tree = new MemoryTree(() -> Instant.ofEpochSecond(now));
     private final Layouts layouts =
             new Layouts(tree, fake(EventLog.class, (_, _, _) -> new Timeline(events, List.of(), sources, false)));
 
@@ -128,7 +107,7 @@ class LayoutsTest {
     void aMigrationRecordsItsLayoutButDoesNotReplaceARecord() throws Exception {
         assertThat(launch(Optional.of(RELEASE_0_2))).isEqualTo(RELEASE_0_2);
         assertThat(start()).isEqualTo(RELEASE_0_2);
-        files.put(RECORD, "proxmox\n");
+        tree.texts().put(RECORD, "proxmox\n");
         assertThat(launch(Optional.of(RELEASE_0_2))).isEqualTo(RELEASE_0_2);
         assertThat(start()).isEqualTo(PROXMOX);
     }
@@ -138,7 +117,7 @@ class LayoutsTest {
         sources.add(new Timeline.Source("n2", false, Duration.ZERO, "offline"));
         assertThat(start()).isEqualTo(PROXMOX);
         assertThat(log).singleElement().asString().contains("n2 did not answer", RECORD);
-        files.put(RECORD, "0.3");
+        tree.texts().put(RECORD, "0.3");
         assertThatThrownBy(this::start).hasMessageContaining("write proxmox or 0.2");
     }
 }

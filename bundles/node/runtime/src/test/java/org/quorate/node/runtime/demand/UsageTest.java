@@ -1,34 +1,24 @@
 package org.quorate.node.runtime.demand;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.status.ClusterStatus;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 
 class UsageTest {
-    private final Map<String, String> contents = new HashMap<>();
-
-    /** By inode. */
-    private final List<String> paths = new ArrayList<>(List.of(""));
+    private final MemoryTree tree = new MemoryTree();
 
     @TempDir
     Path home;
@@ -38,43 +28,11 @@ class UsageTest {
     }
 
     private void write(String path, String content) {
-        contents.put(path, content);
-        for (var each = path; !paths.contains(each); each = parent(each)) {
-            paths.add(each);
-        }
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
-    }
-
-    private Stream<TreeEntry> children(long inode) {
-        return paths.stream()
-                .skip(1)
-                .filter(path -> paths.indexOf(parent(path)) == inode)
-                .map(path -> new TreeEntry(
-                        paths.indexOf(path),
-                        inode,
-                        path.substring(path.lastIndexOf('/') + 1),
-                        contents.containsKey(path) ? TreeEntry.Kind.FILE : TreeEntry.Kind.DIRECTORY,
-                        0,
-                        0,
-                        0,
-                        0));
+        tree.texts().put(path, content);
     }
 
     private NodeFiles files() {
-        return new NodeFiles(
-                fake(ClusterTree.class, (_, method, arguments) -> switch (method.getName()) {
-                    case "has" -> paths.contains((String) arguments[0]);
-                    case "list" -> children((long) arguments[0]).toList();
-                    case "child" ->
-                        children((long) arguments[0])
-                                .filter(entry -> entry.name().equals(arguments[1]))
-                                .findFirst();
-                    default -> contents.getOrDefault((String) arguments[0], "").getBytes(UTF_8);
-                }),
-                home);
+        return new NodeFiles(tree, home);
     }
 
     private Optional<String> usage(Subsystem subsystem) throws TreeException {
