@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.cli</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.support</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
     </dependency>
     <dependency>
