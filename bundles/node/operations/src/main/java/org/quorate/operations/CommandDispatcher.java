@@ -12,6 +12,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.input.Excerpt;
+import org.quorate.operations.declaration.Binding;
 import org.quorate.operations.declaration.CommandBinding;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.spi.command.CommandFailedException;
@@ -20,6 +21,7 @@ import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Subpaths;
+import org.quorate.spi.operation.UsageExitCode;
 
 /** Parses, validates, calls and audits commands. Their users have every privilege. Thread safe. */
 @Component(service = CommandDispatcher.class)
@@ -91,7 +93,7 @@ public final class CommandDispatcher {
         } catch (OperationException e) {
             throw e.getCause() instanceof CommandFailedException own
                     ? own
-                    : new CommandFailedException(describe(syntax, e) + usage);
+                    : new CommandFailedException(describe(syntax, e) + usage, exitCode(binding, e));
         } catch (InterruptedException e) {
             outcome = "interrupted";
             throw e;
@@ -119,6 +121,13 @@ public final class CommandDispatcher {
                                         .map(target -> String.join(" ", target.subcommand()))
                                         .sorted()
                                         .collect(Collectors.joining(", "))));
+    }
+
+    private static int exitCode(Binding binding, OperationException refusal) {
+        var usage = binding.method().getDeclaringClass().getAnnotation(UsageExitCode.class);
+        return usage != null && refusal.kind() == OperationException.Kind.INVALID
+                ? usage.value()
+                : CommandResult.FAILED;
     }
 
     /** Returns one line for each problem. */

@@ -63,6 +63,10 @@ public final class CommandLine {
         }
         var name = known.map(Argument::name).orElse(spelling);
         if (attached != null) {
+            if (known.filter(Argument::isFlag).isPresent()
+                    && Rule.bool(attached).isEmpty()) {
+                throw OperationException.invalid(name, "must be 0 or 1");
+            }
             items.add(new Item(name, typed + "=", Optional.of(attached)));
         } else if (known.filter(Argument::isFlag).isPresent() && !flagHasValue()) {
             items.add(new Item(name, typed, Optional.empty()));
@@ -116,6 +120,11 @@ public final class CommandLine {
         var values = new TreeMap<String, List<String>>();
         items.forEach(item ->
                 values.computeIfAbsent(item.name, _ -> new ArrayList<>()).add(item.value.orElse("1")));
+        for (var option : syntax.options()) {
+            if (option.label().endsWith(",...")) {
+                values.computeIfPresent(option.name(), (_, parts) -> List.of(String.join(",", parts)));
+            }
+        }
         return values;
     }
 

@@ -9,6 +9,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PARAMETER, ElementType.FIELD})
 public @interface Keys {
-    /** Returns {@code name LABEL: description} for a key with a value, and {@code name: description} for a flag. */
+    /**
+     * Returns {@code name LABEL: description} for a key with a value, and {@code name: description} for a flag. An element may have one such
+     * entry on each line. If the label ends with {@code ,...}, a command may repeat the option, and the values are joined with commas.
+     */
     String[] value();
 }

@@ -1,6 +1,9 @@
 package org.quorate.spi.operation;
 
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import org.osgi.annotation.versioning.ProviderType;
 import org.quorate.access.Caller;
 
@@ -28,6 +31,11 @@ public interface OperationContext {
     /** Returns the input for a secret, which a terminal does not echo. */
     default InputStream keyboard() {
         return input();
+    }
+
+    /** Returns the terminal of a command, for prompts and progress. Any thread may write to it, and a pipe does not redirect it. */
+    default PrintStream console() {
+        return new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     }
 
     /** Writes a line to the standard error of a command at once. */

@@ -8,4 +8,12 @@ public record Subpaths(List<String> names) {
     public List<IndexEntry> entries() {
         return names.stream().map(IndexEntry::new).toList();
     }
+
+    /** An entry of the index routes for which Proxmox VE names the field {@code subdir}. */
+    public record Subdirectory(String subdir) implements Reply {}
+
+    /** Returns the reply of such a route. */
+    public List<Subdirectory> subdirectories() {
+        return names.stream().map(Subdirectory::new).toList();
+    }
 }

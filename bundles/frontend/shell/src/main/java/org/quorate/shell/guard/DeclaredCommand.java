@@ -1,6 +1,7 @@
 package org.quorate.shell.guard;
 
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +42,11 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         }
 
         @Override
+        public PrintStream console() {
+            return session.getConsole();
+        }
+
+        @Override
         public void warn(String line) {
             if (session.get(Operator.VARIABLE) instanceof Operator operator) {
                 operator.warn(line);
@@ -54,8 +60,10 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
     }
 
     @Override
-    public @Nullable Object execute(CommandSession session, List<Object> arguments)
-            throws CommandFailedException, InterruptedException {
+    public @Nullable Object execute(CommandSession session, List<Object> arguments) throws Exception {
+        if (arguments.size() == 1 && String.valueOf(arguments.getFirst()).equals("--json")) {
+            return session.execute("json (" + name + ")");
+        }
         var texts = new ArrayList<String>();
         for (var argument : arguments) {
             switch (argument) {

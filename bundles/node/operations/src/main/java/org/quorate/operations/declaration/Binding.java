@@ -105,7 +105,7 @@ public final class Binding {
         return signature
                 .open
                 .map(open -> open.getAnnotation(Keys.class))
-                .map(keys -> List.of(keys.value()))
+                .map(keys -> Stream.of(keys.value()).flatMap(String::lines).toList())
                 .orElse(List.of());
     }
 
