@@ -14,6 +14,11 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.operations</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.pve.formats</artifactId>
     </dependency>
     <dependency>
@@ -32,11 +37,6 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.spi</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.felix</groupId>
-      <artifactId>org.apache.felix.gogo.runtime</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -31,7 +31,7 @@ class CommandAuditTest {
             bundle:list config:plan config:status config:warnings
             fence:dry-run fence:limit fence:pending
             firewall:compile firewall:status
-            fence:agent fence:agents fence:check fence:history fence:status ha:members ha:status ha:types inventory:list node:state plugin:list
+            fence:agent fence:agents fence:check fence:history fence:status ha:members ha:status ha:types node:state plugin:list
             pvecm:apiver pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail

@@ -22,47 +22,17 @@ public record Resource(
         metrics = Collections.unmodifiableMap(new TreeMap<>(metrics));
     }
 
-    static Resource of(Guest guest) {
-        return new Resource(
-                guest.type() + "/" + guest.id(),
-                guest.type(),
-                Optional.of(guest.node()),
-                Optional.of(guest.status()),
-                guest.name(),
-                guest.metrics());
+    private Resource(String id, String type, String node, String status, String name, Map<String, Object> metrics) {
+        this(id, type, Optional.of(node), Optional.of(status), Optional.of(name), metrics);
     }
 
-    static Resource of(Storage storage) {
-        return onNode(
-                "storage",
-                storage.node(),
-                storage.name(),
-                storage.available() ? "available" : "unknown",
-                storage.metrics());
-    }
-
-    static Resource of(Zone zone) {
-        return onNode("sdn", zone.node(), zone.name(), "unknown", Map.of());
-    }
-
-    static Resource of(NodeSummary summary) {
-        var name = summary.node().name();
-        var status = summary.node().online() ? "online" : "offline";
-        return new Resource(
-                "node/" + name, "node", Optional.of(name), Optional.of(status), Optional.of(name), summary.metrics());
-    }
-
-    static Resource ofPool(String name) {
-        return new Resource("/pool/" + name, "pool", Optional.empty(), Optional.empty(), Optional.of(name), Map.of());
-    }
-
-    private static Resource onNode(String type, String node, String name, String status, Map<String, Object> metrics) {
-        return new Resource(
-                type + "/" + node + "/" + name,
-                type,
-                Optional.of(node),
-                Optional.of(status),
-                Optional.of(name),
-                metrics);
+    static Resource of(ResourceReply reply) {
+        return switch (reply) {
+            case ResourceReply.GuestItem guest -> new Resource(guest.id(), guest.type(), Optional.of(guest.node()), Optional.of(guest.status()), guest.name(), guest.metrics());
+            case ResourceReply.StorageItem item -> new Resource(item.id(), item.type(), item.node(), item.status(), item.storage(), item.metrics());
+            case ResourceReply.ZoneItem zone -> new Resource(zone.id(), zone.type(), zone.node(), zone.status(), zone.sdn(), Map.of());
+            case ResourceReply.NodeItem node -> new Resource(node.id(), node.type(), node.node(), node.status(), node.node(), node.metrics());
+            case ResourceReply.PoolItem pool -> new Resource(pool.id(), pool.type(), Optional.empty(), Optional.empty(), Optional.of(pool.pool()), Map.of());
+        };
     }
 }

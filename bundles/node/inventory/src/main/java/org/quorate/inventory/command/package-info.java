@@ -1,4 +1,4 @@
-/** The shell commands {@code inventory:*}. Gogo is an optional import; without it, nothing activates the commands. */
+/** The routes and commands of the inventory. */
 @NullMarked
 package org.quorate.inventory.command;
 

@@ -1,5 +1,9 @@
 package org.quorate.inventory.command;
 
+import org.quorate.spi.command.ProgramResult;
+import org.quorate.operations.DirectCalls;
+import org.quorate.spi.operation.Name;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +22,7 @@ import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
 import org.quorate.spi.command.CommandFailedException;
 
-class InventoryCommandsTest {
+class InventoryOperationsTest {
     private static final Guest GUEST = new Guest(
             100,
             "qemu",
@@ -35,13 +39,15 @@ class InventoryCommandsTest {
     /** The results of the services, by method name. */
     private final Map<String, Object> results = new HashMap<>(Map.of(
             "guests", List.of(GUEST),
-            "pools", List.of("shop"),
+            "haState", Optional.empty(),
+"pools", List.of("shop"),
             "storages", List.of(new Storage("local", "n1", "dir", "iso", false, true, Map.of())),
             "zones", List.of(new Zone("dmz", "n1")),
             "summaries", List.of(new NodeSummary(new ClusterNode(2, "n2", "10.0.0.2", false, false), Map.of()))));
 
-    private final InventoryCommands commands =
-            new InventoryCommands(service(Inventory.class), service(NodeDirectory.class));
+    private final DirectCalls calls = new DirectCalls(new InventoryOperations(service(Inventory.class), service(NodeDirectory.class)));
+
+private ProgramResult run(String line) throws Exception { return (ProgramResult) Objects.requireNonNull(calls.command(line.split(" ", -1))); }
 
     private <T> T service(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
@@ -53,7 +59,7 @@ class InventoryCommandsTest {
 
     @Test
     void listsAllTypes() throws Exception {
-        assertThat(commands.list().output()).isEqualTo("""
+        assertThat(run("inventory list").output()).isEqualTo("""
                 ID                Node  Status     Name
                 qemu/100          n1    running    w?eb
                 /pool/shop        -     -          shop
@@ -65,14 +71,14 @@ class InventoryCommandsTest {
 
     @Test
     void listsOneType() throws Exception {
-        assertThat(commands.list("vm").value()).contains(List.of(Resource.of(GUEST)));
-        assertThatThrownBy(() -> commands.list("vms")).hasMessageContaining("must be vm, pool, storage, sdn or node");
+        assertThat(run("inventory list vm").value()).contains(List.of(Resource.of(ResourceReply.GuestItem.of(GUEST))));
+        assertThatThrownBy(() -> run("inventory list vms")).hasMessageContaining("must be vm, pool, storage, sdn or node");
     }
 
     @Test
     void anUnreadableGuestListIsAnError() {
         results.remove("guests");
-        assertThatThrownBy(commands::list)
+        assertThatThrownBy(() -> run("inventory list"))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessage("inventory:list: cannot read .vmlist");
     }

@@ -1,15 +1,14 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.command;
 
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.SecurityContext;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.OperationProvider;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.access.NodeCertificates;
 import org.quorate.inventory.NodeDirectory;
@@ -18,11 +17,9 @@ import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 
-/** {@code /nodes}. */
-@Component(service = NodesResource.class)
-@JakartarsResource
-@Path("nodes")
-public final class NodesResource {
+/** Lists the nodes with their certificates. */
+@Component
+public final class NodeListOperations implements OperationProvider {
     private final NodeDirectory nodes;
     private final NodeCertificates certificates;
 
@@ -31,18 +28,19 @@ public final class NodesResource {
             @Inline ResourceReply.NodeItem node,
             @JsonName("ssl_fingerprint") String fingerprint) implements Reply {}
 
-    /** Creates the resource. */
+    /** Creates the operations. */
     @Activate
-    public NodesResource(@Reference NodeDirectory nodes, @Reference NodeCertificates certificates) {
+    public NodeListOperations(@Reference NodeDirectory nodes, @Reference NodeCertificates certificates) {
         this.nodes = nodes;
         this.certificates = certificates;
     }
 
-    /** Lists the configured nodes, with their load if the caller may see it. */
-    @GET
+    @Operation("List the configured nodes, with their load and certificate fingerprint.")
+@Route("GET /nodes")
+@Command("inventory nodes")
     @Allowed(Allowed.USERS)
-    public List<ListedNode> nodes(@Context SecurityContext security) {
-        return nodes.summaries((Caller) security.getUserPrincipal()).stream()
+    public List<ListedNode> nodes(Caller caller) {
+        return nodes.summaries(caller).stream()
                 .map(summary -> new ListedNode(
                         ResourceReply.NodeItem.of(summary, Optional.empty()),
                         certificates.fingerprint(summary.node().name()).orElse("")))
