@@ -1,19 +1,18 @@
 package org.quorate.inventory.command;
 
-import org.quorate.spi.operation.Vmid;
-import org.quorate.spi.operation.OperationException;
-import org.quorate.spi.operation.Route;
-import org.quorate.spi.operation.Operation;
-import org.quorate.spi.operation.Command;
-import org.quorate.pve.edit.ConfigFiles;
-import org.quorate.spi.operation.OperationProvider;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.inventory.Inventory;
+import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.formats.DatacenterConfig;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Vmid;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
@@ -32,14 +31,13 @@ public final class GuestIdOperations implements OperationProvider {
     }
 
     @Operation("Print the lowest free guest ID, or the given one if it is free.")
-@Route("GET /cluster/nextid")
-@Command("inventory next-id {vmid}")
+    @Route("GET /cluster/nextid")
+    @Command("inventory next-id {vmid}")
     @Allowed(Allowed.USERS)
-    public String nextId(
-            @Field("guest ID to check for availability") Optional<Vmid> vmid) {
+    public String nextId(@Field("guest ID to check for availability") Optional<Vmid> vmid) {
         var taken = inventory.guestIds();
         if (vmid.isPresent()) {
-long wanted = vmid.get().value();
+            long wanted = vmid.get().value();
             if (taken.contains(wanted)) {
                 throw OperationException.invalid("vmid", "VM " + wanted + " already exists");
             }

@@ -1,9 +1,5 @@
 package org.quorate.inventory.command;
 
-import org.quorate.spi.operation.Route;
-import org.quorate.spi.operation.Operation;
-import org.quorate.spi.operation.Command;
-import org.quorate.spi.operation.OperationProvider;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
@@ -12,9 +8,13 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
 import org.quorate.access.NodeCertificates;
 import org.quorate.inventory.NodeDirectory;
+import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Inline;
 import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Reply;
+import org.quorate.spi.operation.Route;
 import org.quorate.spi.rest.Allowed;
 
 /** Lists the nodes with their certificates. */
@@ -36,8 +36,8 @@ public final class NodeListOperations implements OperationProvider {
     }
 
     @Operation("List the configured nodes, with their load and certificate fingerprint.")
-@Route("GET /nodes")
-@Command("inventory nodes")
+    @Route("GET /nodes")
+    @Command("inventory nodes")
     @Allowed(Allowed.USERS)
     public List<ListedNode> nodes(Caller caller) {
         return nodes.summaries(caller).stream()

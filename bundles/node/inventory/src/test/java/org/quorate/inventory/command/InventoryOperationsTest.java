@@ -1,9 +1,5 @@
 package org.quorate.inventory.command;
 
-import org.quorate.spi.command.ProgramResult;
-import org.quorate.operations.DirectCalls;
-import org.quorate.spi.operation.Name;
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.inventory.ClusterNode;
@@ -20,7 +17,9 @@ import org.quorate.inventory.NodeDirectory;
 import org.quorate.inventory.NodeSummary;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
+import org.quorate.operations.DirectCalls;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 
 class InventoryOperationsTest {
     private static final Guest GUEST = new Guest(
@@ -38,16 +37,25 @@ class InventoryOperationsTest {
 
     /** The results of the services, by method name. */
     private final Map<String, Object> results = new HashMap<>(Map.of(
-            "guests", List.of(GUEST),
-            "haState", Optional.empty(),
-"pools", List.of("shop"),
-            "storages", List.of(new Storage("local", "n1", "dir", "iso", false, true, Map.of())),
-            "zones", List.of(new Zone("dmz", "n1")),
-            "summaries", List.of(new NodeSummary(new ClusterNode(2, "n2", "10.0.0.2", false, false), Map.of()))));
+            "guests",
+            List.of(GUEST),
+            "haState",
+            Optional.empty(),
+            "pools",
+            List.of("shop"),
+            "storages",
+            List.of(new Storage("local", "n1", "dir", "iso", false, true, Map.of())),
+            "zones",
+            List.of(new Zone("dmz", "n1")),
+            "summaries",
+            List.of(new NodeSummary(new ClusterNode(2, "n2", "10.0.0.2", false, false), Map.of()))));
 
-    private final DirectCalls calls = new DirectCalls(new InventoryOperations(service(Inventory.class), service(NodeDirectory.class)));
+    private final DirectCalls calls =
+            new DirectCalls(new InventoryOperations(service(Inventory.class), service(NodeDirectory.class)));
 
-private ProgramResult run(String line) throws Exception { return (ProgramResult) Objects.requireNonNull(calls.command(line.split(" ", -1))); }
+    private ProgramResult run(String line) throws Exception {
+        return (ProgramResult) Objects.requireNonNull(calls.command(line.split(" ", -1)));
+    }
 
     private <T> T service(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
@@ -72,7 +80,8 @@ private ProgramResult run(String line) throws Exception { return (ProgramResult)
     @Test
     void listsOneType() throws Exception {
         assertThat(run("inventory list vm").value()).contains(List.of(Resource.of(ResourceReply.GuestItem.of(GUEST))));
-        assertThatThrownBy(() -> run("inventory list vms")).hasMessageContaining("must be vm, pool, storage, sdn or node");
+        assertThatThrownBy(() -> run("inventory list vms"))
+                .hasMessageContaining("must be vm, pool, storage, sdn or node");
     }
 
     @Test
