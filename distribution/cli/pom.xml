@@ -62,7 +62,7 @@
             <manifestEntries>
               <Main-Class>org.quorate.cli.Main</Main-Class>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar ../system/org.quorate.events-${project.version}.jar picocli.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar</Class-Path>
+              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar ../system/org.quorate.events-${project.version}.jar picocli.jar ../system/org.quorate.operations-${project.version}.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

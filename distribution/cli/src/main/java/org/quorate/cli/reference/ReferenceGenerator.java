@@ -18,13 +18,19 @@ import org.quorate.launcher.StartException;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 
-/** Writes {@code man/man1} and {@code bash-completion/completions} into a {@code share} directory. */
+/** Writes the index of operations, the man pages and the Bash completion of a distribution. */
 public final class ReferenceGenerator {
     private ReferenceGenerator() {}
 
-    /** Takes the {@code share} directory as its only argument. */
-    public static void main(String[] arguments) throws IOException, StartException {
-        generate(Path.of(arguments[0]));
+    /** Takes the distribution as its only argument. Its bundles must be on the class path. */
+    public static void main(String[] arguments) throws IOException, StartException, ClassNotFoundException {
+        var distribution = Path.of(arguments[0]);
+        var index = new OperationIndex();
+        for (var component : ComponentDescription.readAll(distribution.resolve("system"))) {
+            index.add(component);
+        }
+        index.write(distribution);
+        generate(distribution.resolve("share"));
     }
 
     /** Writes all files, replacing existing ones. */

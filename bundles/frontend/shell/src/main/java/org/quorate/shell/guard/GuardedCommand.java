@@ -4,18 +4,14 @@ import java.io.InterruptedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.felix.gogo.runtime.CommandProxy;
 import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.Job;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
@@ -66,14 +62,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
 
     /** Returns the methods that Gogo chooses from, fewest parameters first; empty if the component is not available. */
     public List<Method> overloads() {
-        var name = function.toLowerCase(Locale.ROOT);
-        var names = Set.of(name, "_" + name, "get" + name, "is" + name, "set" + name);
-        return service.methods().stream()
-                .filter(method -> Function.class.isAssignableFrom(method.getDeclaringClass())
-                        ? method.getName().equals("execute")
-                        : names.contains(method.getName().toLowerCase(Locale.ROOT)))
-                .sorted(Comparator.comparingInt(Method::getParameterCount))
-                .toList();
+        return Usage.overloads(function, service.methods());
     }
 
     /** Returns the syntax of each operation behind this command; empty if it is a Gogo method. */
