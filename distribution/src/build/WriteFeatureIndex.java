@@ -18,7 +18,8 @@ import org.osgi.framework.wiring.FrameworkWiring;
 
 /**
  * Writes {@code lib/features.tsv} from the {@code Quorate-Feature} headers in {@code system/}. A library belongs to each feature whose
- * bundles are wired to it. Arguments: the distribution, and a directory for the framework's cache.
+ * bundles are wired to it. A bundle with the attribute {@code passive} also runs if {@code --passive} omits its feature.
+ * Arguments: the distribution, and a directory for the framework's cache.
  */
 final class WriteFeatureIndex {
     private static final Pattern ATTRIBUTE = Pattern.compile(";\\s*(\\w+)=(?:\"([^\"]*)\"|([^;]*))");
@@ -46,6 +47,9 @@ final class WriteFeatureIndex {
             for (var jar : jars.values()) {
                 if (!jar.header().isEmpty()) {
                     assign(jar, jar.header().get("name"), phase(jar.header()));
+                }
+                if (jar.header().containsKey("passive")) {
+                    assign(jar, "passive", phase(jar.header()));
                 }
             }
             Files.write(distribution.resolve("lib/features.tsv"), lines());
@@ -110,7 +114,8 @@ final class WriteFeatureIndex {
             if (other == null) {
                 assign(jars.get(name), feature, phase);
             } else {
-                require(withRequired(feature).contains(other), jar.file() + " needs " + name + ", so " + feature + " must require " + other);
+                var available = withRequired(feature.equals("passive") ? "inventory" : feature);
+                require(available.contains(other), jar.file() + " needs " + name + ", so " + feature + " must require " + other);
             }
         }
     }
@@ -122,7 +127,7 @@ final class WriteFeatureIndex {
         var orphans = jars.keySet().stream().filter(name -> jars.get(name).features().isEmpty()).toList();
         require(orphans.isEmpty(), "no feature has " + orphans + "; add the header Quorate-Feature, or list them as libraries in one");
         // By name, so that the transports follow the other services of the core, and then the bundles that options select.
-        var order = Comparator.<Jar, Boolean>comparing(jar -> jar.features().stream().allMatch(name -> hasTrait(name, "option")))
+        var order = Comparator.<Jar, Boolean>comparing(jar -> jar.features().stream().allMatch(name -> features.containsKey(name) && hasTrait(name, "option")))
                 .thenComparing(Jar::file);
         jars.values().stream().sorted(order).forEach(jar -> lines.add(String.join("\t", "bundle", jar.file(),
                 jar.bundle().getSymbolicName(), String.join(",", jar.features()), PHASES.get(jar.phases().first()))));

@@ -11,6 +11,7 @@ import java.util.logging.Logger;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.node.runtime.feature.FeatureException;
@@ -36,6 +37,9 @@ final class FeatureBoot {
     void start(FeatureSelection selection) throws FeatureException, BundleException {
         var features = selection.enabled();
         FeatureBundles.setRunning(features);
+        for (var name : selection.index().features().keySet()) {
+            selection.obstacle(name).ifPresent(reason -> System.setProperty(NodeFeatures.OBSTACLE + name, reason));
+        }
         LOG.info("features: " + String.join(", ", features));
         FeatureBundles.slowTransfers(features).ifPresent(LOG::warning);
         selection.warnings().forEach(LOG::warning);
@@ -46,7 +50,7 @@ final class FeatureBoot {
             warnAboutPlugins(options.home().deploy());
             warnAboutPlugins(options.home().root().resolve("state/local-plugins"));
         }
-        var jars = new ArrayList<>(selection.index().jarsOf(features));
+        var jars = new ArrayList<>(selection.jars());
         var servers = jars.stream().filter(jar -> jar.phase() == Phase.LATE).toList();
         jars.removeAll(servers);
 

@@ -48,9 +48,7 @@ public final class CommandDispatcher {
     public Map<String, PluginOrigin> names() {
         var names = new HashMap<String, PluginOrigin>();
         for (var provider : providers.all()) {
-            provider.declarations()
-                    .commands()
-                    .forEach(command -> names.putIfAbsent(command.syntax().shellName(), provider.origin()));
+            provider.commandNames().forEach(name -> names.putIfAbsent(name, provider.origin()));
         }
         return names;
     }
@@ -62,6 +60,7 @@ public final class CommandDispatcher {
 
     private List<Target> targets(String name) {
         return providers.all().stream()
+                .filter(provider -> provider.commandNames().contains(name))
                 .flatMap(provider -> provider.declarations().commands().stream()
                         .filter(command -> command.syntax().shellName().equals(name))
                         .map(command -> new Target(provider, command)))
@@ -112,6 +111,10 @@ public final class CommandDispatcher {
 
     private Target select(String name, List<String> arguments) throws CommandFailedException {
         var targets = targets(name);
+        if (targets.isEmpty()) {
+            throw new CommandFailedException(
+                    OperationIndex.INSTALLED.absence(name).orElse("command not found: " + name));
+        }
         return targets.stream()
                 .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) == 0)
                 .max(Comparator.comparingInt(target -> target.subcommand().size()))

@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
@@ -23,9 +25,16 @@ public final class Provider {
     private final Supplier<Optional<Object>> service;
     private final Supplier<Declarations> inspection;
     private @Nullable Declarations declarations;
+    private @Nullable Set<String> commandNames;
 
-    Provider(String name, PluginOrigin origin, Supplier<Declarations> inspection, Supplier<Optional<Object>> service) {
+    Provider(
+            String name,
+            PluginOrigin origin,
+            Optional<Set<String>> indexed,
+            Supplier<Declarations> inspection,
+            Supplier<Optional<Object>> service) {
         this.name = name;
+        commandNames = indexed.orElse(null);
         this.origin = origin;
         this.inspection = inspection;
         this.service = service;
@@ -52,6 +61,16 @@ public final class Provider {
             }
         }
         return declarations;
+    }
+
+    /** Returns the names of the commands in the shell. */
+    synchronized Set<String> commandNames() {
+        if (commandNames == null) {
+            commandNames = declarations().commands().stream()
+                    .map(command -> command.syntax().shellName())
+                    .collect(Collectors.toSet());
+        }
+        return commandNames;
     }
 
     /** Calls an operation, so that the history of the cluster file system records its changes under the caller's name. */

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
@@ -25,6 +27,10 @@ import org.quorate.spi.operation.OperationProvider;
 public final class Providers {
     private final Map<Object, Provider> providers = new LinkedHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /** When each bundle was installed, by ID. */
+    private final Map<Long, Long> installed = new ConcurrentHashMap<>();
+
     private volatile List<Provider> all = List.of();
 
     /** Returns a fixed set of providers, for use outside a node. Throws if a declaration is invalid. */
@@ -37,6 +43,7 @@ public final class Providers {
                     new Provider(
                             service.getClass().getName(),
                             PluginOrigin.of(service),
+                            Optional.empty(),
                             () -> declarations,
                             () -> Optional.of(service))));
         }
@@ -59,9 +66,65 @@ public final class Providers {
                 String.valueOf(bundle.getSymbolicName()), bundle.getVersion().toString());
         // The framework releases the service when it is unregistered.
         Supplier<Optional<Object>> service = () -> Optional.ofNullable(context.getService(reference));
-        change(map -> map.put(
-                reference,
-                new Provider(name, origin, () -> Declarations.of(type(bundle, reference, service)), service)));
+        // A replacement of a built-in bundle can declare other commands than the index lists.
+        boolean original = bundle.getLocation().startsWith("reference:") && !isUpdated(bundle);
+        Supplier<Declarations> inspection = () -> Declarations.of(type(bundle, reference, service));
+        var provider = new Provider(
+                name,
+                origin,
+                OperationIndex.INSTALLED.commandsOf(name).filter(_ -> original),
+                origin.builtIn() ? inspection : () -> requireFree(origin, inspection.get()),
+                service);
+        if (!origin.builtIn()) {
+            provider.declarations(); // reports a fault while the plugin is being installed
+        }
+        change(map -> map.put(reference, provider));
+    }
+
+    private boolean isUpdated(Bundle bundle) {
+        return installed.computeIfAbsent(bundle.getBundleId(), _ -> bundle.getLastModified())
+                != bundle.getLastModified();
+    }
+
+    /** Refuses the declarations of a plugin if the distribution or another plugin has one of their routes or commands. */
+    private Declarations requireFree(PluginOrigin plugin, Declarations declared) {
+        var others = all.stream()
+                .filter(other ->
+                        !other.origin().builtIn() && !other.origin().name().equals(plugin.name()))
+                .toList();
+        var index = OperationIndex.INSTALLED;
+        for (var route : declared.routes()) {
+            refuse(
+                    "route " + route,
+                    Stream.concat(
+                            index.routes(route.method())
+                                    .filter(entry -> entry.path().overlaps(route.path()))
+                                    .map(OperationIndex.Entry::bundle),
+                            others.stream()
+                                    .filter(other -> other.declarations().routes().stream()
+                                            .anyMatch(theirs -> theirs.method().equals(route.method())
+                                                    && theirs.path().overlaps(route.path())))
+                                    .map(other -> other.origin().name())));
+        }
+        for (var command : declared.commands()) {
+            var name = command.syntax().shellName();
+            refuse(
+                    "command " + name,
+                    Stream.concat(
+                            index.entries().stream()
+                                    .filter(entry -> entry.name().equals(name))
+                                    .map(OperationIndex.Entry::bundle),
+                            others.stream()
+                                    .filter(other -> other.commandNames().contains(name))
+                                    .map(other -> other.origin().name())));
+        }
+        return declared;
+    }
+
+    private static void refuse(String subject, Stream<String> owners) {
+        owners.findFirst().ifPresent(owner -> {
+            throw new IllegalArgumentException("the " + subject + " belongs to " + owner + "; choose another name");
+        });
     }
 
     void removeProvider(ServiceReference<OperationProvider> reference) {

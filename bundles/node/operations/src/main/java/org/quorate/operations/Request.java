@@ -37,6 +37,11 @@ public record Request(
 
     /** Returns the node that a path below {@code /nodes} names. */
     public Optional<String> node() {
+        return nodeOf(path);
+    }
+
+    /** Returns the node that these segments name. */
+    public static Optional<String> nodeOf(List<String> path) {
         return path.size() > 1 && path.getFirst().equals("nodes") ? Optional.of(path.get(1)) : Optional.empty();
     }
 }

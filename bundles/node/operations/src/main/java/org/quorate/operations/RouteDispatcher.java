@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
+import org.quorate.containment.PluginFaults;
 import org.quorate.input.Excerpt;
 import org.quorate.operations.declaration.Binding;
 import org.quorate.operations.declaration.PathTemplate;
@@ -76,7 +77,30 @@ public final class RouteDispatcher {
         return targets().stream()
                 .filter(target -> target.route.method().equals(method)
                         && target.route.path().match(path).isPresent())
-                .findFirst();
+                .findFirst()
+                .filter(target -> target.provider.origin().builtIn() || !isServerPath(target, path));
+    }
+
+    private boolean isServerPath(Target target, List<String> path) {
+        boolean taken = serverPaths.get().stream()
+                .anyMatch(own -> PathTemplate.of(own).match(path).isPresent());
+        if (taken) {
+            PluginFaults.report(
+                    target.provider.origin(),
+                    "the route " + target.route
+                            + " is not served, because a REST resource has its path; choose another one",
+                    null);
+        }
+        return taken;
+    }
+
+    /** Explains why {@link #find} has not found a built-in route; empty for any other request. */
+    public Optional<OperationException> absence(String method, List<String> path) {
+        return OperationIndex.INSTALLED
+                .routes(method)
+                .filter(entry -> entry.path().match(path).isPresent())
+                .findFirst()
+                .map(entry -> OperationException.unavailable(entry.feature()));
     }
 
     /**

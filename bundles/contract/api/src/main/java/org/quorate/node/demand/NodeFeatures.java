@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.node.mode.PassiveMode;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
 
@@ -13,15 +12,24 @@ public final class NodeFeatures {
     /** The status value with their names, separated by commas. Releases before 0.3.0 have none. */
     public static final String KEY = "quorate-features";
 
+    /** The system property with the features of this node. */
+    public static final String RUNNING = "quorate.features";
+
+    /** Begins the name of the system property that states why the options of this node do not allow a feature. */
+    public static final String OBSTACLE = "quorate.features.obstacle.";
+
     private NodeFeatures() {}
 
     /** Returns the message with which every front end reports that a feature is not running on this node. */
     public static String absence(String feature) {
-        return "the feature " + feature + " is not running on this node; "
-                + PassiveMode.orElse(
-                        NodeStart.isUnderWay()
-                                ? "try again when the node has started"
-                                : "run 'quorate feature enable " + feature + "'");
+        var subject = "the feature " + feature + " is not running on this node; ";
+        if (!List.of(System.getProperty(RUNNING, "").split(",", -1)).contains(feature)) {
+            return subject + System.getProperty(OBSTACLE + feature, "run 'quorate feature enable " + feature + "'");
+        }
+        return NodeStart.awaitsPlugins()
+                ? subject + "try again when the node has started"
+                : "a service of the feature " + feature
+                        + " is not running on this node; see 'quorate bundle list' and 'quorate bundle diag'";
     }
 
     /** Returns the names of the online nodes that run without a feature. */

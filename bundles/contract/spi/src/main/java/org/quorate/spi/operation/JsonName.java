@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /** Names a field of a {@link Reply} whose JSON name differs from its Java name. */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD})
 public @interface JsonName {
     /** The name in JSON. */
     String value();

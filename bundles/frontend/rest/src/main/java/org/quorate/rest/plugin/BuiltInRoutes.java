@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.operations.OperationIndex;
 
 /** Finds the built-in route that the path of another resource class would hide. */
 final class BuiltInRoutes {
@@ -19,8 +20,12 @@ final class BuiltInRoutes {
 
     private final List<Route> routes = new ArrayList<>();
 
-    /** Reads the routes from the annotations. Ignores classes that are not resources. */
+    /** Adds the routes of these classes to those of the operations. Ignores classes that are not resources. */
     BuiltInRoutes(Collection<Class<?>> classes) {
+        OperationIndex.INSTALLED
+                .routes()
+                .map(OperationIndex.Entry::path)
+                .forEach(path -> routes.add(new Route(path.segments().getFirst(), String.join("/", path.segments()))));
         for (var type : classes) {
             var root = type.getAnnotation(Path.class);
             if (root != null) {

@@ -11,6 +11,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ import org.quorate.operations.ByJoiner;
 import org.quorate.operations.Request;
 import org.quorate.operations.RouteDispatcher;
 import org.quorate.operations.declaration.Binding;
+import org.quorate.operations.declaration.Declaration;
 import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.declaration.RouteBinding;
 import org.quorate.rest.response.UnknownRoutes;
@@ -99,13 +101,40 @@ final class OperationFilter implements ContainerRequestFilter {
         var path = PathTemplate.split(request.getUriInfo().getPath(false)).stream()
                 .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
                 .toList();
-        var target = routes.find(request.getMethod().equals("HEAD") ? "GET" : request.getMethod(), path);
+        var method = request.getMethod().equals("HEAD") ? "GET" : request.getMethod();
+        var target = routes.find(method, path);
         if (target.isPresent()) {
             handle(request, path, target.get());
+            return;
+        }
+        var absence = routes.absence(method, path);
+        if (absence.isPresent()) {
+            forwardOrRefuse(request, path, absence.get());
         } else if (routes.targets().stream()
                 .anyMatch(other -> other.route().path().match(path).isPresent())) {
             request.setProperty(UnknownRoutes.OTHER_METHOD, true);
         }
+    }
+
+    /** Handles the route of a feature that this node does not run, but another node may. */
+    private void forwardOrRefuse(ContainerRequestContext request, List<String> path, OperationException absence)
+            throws IOException {
+        if (Callers.isJoiner(request)) {
+            throw absence;
+        }
+        request.setSecurityContext(new Guard.Identified(callers.identify(request)));
+        var node = Request.nodeOf(path).orElseThrow(() -> absence);
+        if (!isAbortedByPlugin(request)) {
+            var unknown = new Declaration(Map.of(), Optional.empty(), false, true);
+            request.abortWith(
+                    proxy.forward(request, node, form(request, unknown, RequestBody.parameters(request, unknown)))
+                            .orElseThrow(() -> absence));
+        }
+    }
+
+    private static byte[] form(
+            ContainerRequestContext request, Declaration declaration, Map<String, List<String>> given) {
+        return RequestBody.hasParameters(request, declaration) ? RequestBody.form(given) : new byte[0];
     }
 
     private void handle(ContainerRequestContext request, List<String> path, RouteDispatcher.Target target)
@@ -125,10 +154,7 @@ final class OperationFilter implements ContainerRequestFilter {
                         throw OperationException.invalid(
                                 Binding.NODE, "an upload is not forwarded; send it to " + node);
                     }
-                    return proxy.forward(
-                            request,
-                            node,
-                            RequestBody.hasParameters(request, declaration) ? RequestBody.form(given) : new byte[0]);
+                    return proxy.forward(request, node, form(request, declaration, given));
                 });
         try {
             var result = routes.call(

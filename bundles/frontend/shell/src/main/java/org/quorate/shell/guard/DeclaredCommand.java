@@ -5,7 +5,9 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +15,10 @@ import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.operations.CommandDispatcher;
 import org.quorate.operations.LocalCaller;
+import org.quorate.operations.reply.ReplyText;
 import org.quorate.shell.command.Operator;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.SessionVariables;
 import org.quorate.spi.operation.OperationContext;
 
@@ -78,6 +82,11 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
                 default -> texts.add(argument.toString());
             }
         }
-        return dispatcher.run(new SessionContext(session), name, texts);
+        var result = dispatcher.run(new SessionContext(session), name, texts);
+        // Gogo would print these in Java's notation.
+        boolean structured = result instanceof Map
+                || result instanceof Optional
+                || (result instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Map);
+        return result != null && structured ? ProgramResult.of(ProgramResult.OK, ReplyText.of(result), result) : result;
     }
 }

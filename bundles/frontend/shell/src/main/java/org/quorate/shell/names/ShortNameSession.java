@@ -49,9 +49,18 @@ public class ShortNameSession extends CommandSessionImpl {
         if (path.equals(DEFAULT_SCOPES) && !ReleasedNames.scopes(name).isEmpty()) {
             return inAnyScope(name).findFirst();
         }
-        return Stream.of(path.split(":", -1))
+        var inOrder = Stream.of(path.split(":", -1))
                 .flatMap(scope -> scope.equals(ANY) ? inAnyScope(name) : command(scope + ":" + name))
-                .findFirst();
+                .toList();
+        // A new built-in command must not take a short name from a plugin.
+        return inOrder.stream()
+                .filter(command -> path.equals(DEFAULT_SCOPES) && isPlugin(command))
+                .findFirst()
+                .or(() -> inOrder.stream().findFirst());
+    }
+
+    private static boolean isPlugin(Object command) {
+        return command instanceof GuardedCommand guarded && !guarded.isBuiltIn();
     }
 
     /** While a released command is absent, a plugin's command can have its name, but another built-in command cannot. */
@@ -61,8 +70,7 @@ public class ShortNameSession extends CommandSessionImpl {
                 .filter(command -> command.endsWith(":" + name))
                 .sorted()
                 .flatMap(this::command)
-                .filter(command ->
-                        released.isEmpty() || (command instanceof GuardedCommand guarded && !guarded.isBuiltIn()));
+                .filter(command -> released.isEmpty() || isPlugin(command));
         return Stream.concat(released.stream().flatMap(scope -> command(scope + ":" + name)), others);
     }
 

@@ -12,6 +12,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.Invitation;
 import org.quorate.access.MadeCertificate;
 import org.quorate.config.plan.Plan;
+import org.quorate.operations.reply.ReplyText;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.LinkMatrix;
@@ -46,7 +47,7 @@ public final class ResultConverter implements Converter {
             text = renderers.stream()
                     .flatMap(renderer -> render(renderer, target).stream())
                     .findFirst()
-                    .orElse(null);
+                    .orElseGet(() -> ReplyText.handles(target) ? ReplyText.of(target) : null);
         }
         return text == null ? null : text.stripTrailing().isEmpty() ? "" : withoutLastNewline(text);
     }

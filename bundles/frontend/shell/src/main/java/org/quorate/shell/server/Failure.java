@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.felix.gogo.runtime.CommandNotFoundException;
 import org.apache.felix.gogo.runtime.SyntaxError;
-import org.quorate.node.mode.PassiveMode;
+import org.quorate.operations.OperationIndex;
 import org.quorate.shell.guard.FailureLog;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -25,9 +25,10 @@ final class Failure {
         return switch (failure) {
             case CommandFailedException failed -> failed.toString();
             case CommandNotFoundException unknown ->
-                "command not found: " + unknown.getCommand()
-                        + "; 'help' lists the commands, and feature:list the features that add more"
-                        + (PassiveMode.isOn() ? "; --passive omits some" : "");
+                OperationIndex.INSTALLED
+                        .absence(unknown.getCommand())
+                        .orElse("command not found: " + unknown.getCommand()
+                                + "; 'help' lists the commands, and feature:list the features that add more");
             case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
             case RejectedExecutionException _ -> "the shell is stopping; try again in a moment";
             case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);

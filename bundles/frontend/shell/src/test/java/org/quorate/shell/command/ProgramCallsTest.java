@@ -72,6 +72,7 @@ class ProgramCallsTest {
     @Test
     void aCommandNeedsNoArgumentsButMustExist() throws Exception {
         assertThat(execute("quorate:__call test:echo")).isEqualTo(List.of());
-        assertThatThrownBy(() -> execute("quorate:__call qm:list")).hasMessageStartingWith("qm:list is not available");
+        assertThatThrownBy(() -> execute("quorate:__call qm:list"))
+                .hasMessageStartingWith("command not found: qm list");
     }
 }

@@ -41,7 +41,8 @@ public record PathTemplate(List<String> segments) {
 
     /** Returns the values of the variables; empty if the decoded segments do not match. */
     public Optional<Map<String, List<String>>> match(List<String> path) {
-        if (path.size() < segments.size() || (path.size() > segments.size() && !isRest(segments.getLast()))) {
+        if (path.size() < segments.size()
+                || (path.size() > segments.size() && (segments.isEmpty() || !isRest(segments.getLast())))) {
             return Optional.empty();
         }
         var values = new TreeMap<String, List<String>>();

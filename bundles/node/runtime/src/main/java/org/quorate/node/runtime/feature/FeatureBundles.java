@@ -15,6 +15,7 @@ import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 
 /** Installs, starts and removes the bundles of features. */
@@ -27,12 +28,9 @@ public record FeatureBundles(BundleContext context) {
     /** Its activator would open a prompt on the terminal of the process. The shell uses only its classes. */
     private static final String NOT_STARTED = "org.apache.felix.gogo.jline";
 
-    /** System property with the names of the running features. */
-    private static final String RUNNING = "quorate.features";
-
     /** Records the running features. */
     public static void setRunning(Set<String> features) {
-        System.setProperty(RUNNING, String.join(",", features));
+        System.setProperty(NodeFeatures.RUNNING, String.join(",", features));
     }
 
     /** Returns a warning if these features transfer guests, but the start script has chosen the JVM's options for the core alone. */
@@ -45,7 +43,7 @@ public record FeatureBundles(BundleContext context) {
 
     /** Returns the running features; none in a framework without the launcher. */
     public static Set<String> running() {
-        return new TreeSet<>(FeatureIndex.names(System.getProperty(RUNNING, "")));
+        return new TreeSet<>(FeatureIndex.names(System.getProperty(NodeFeatures.RUNNING, "")));
     }
 
     /** Installs the jars without copying them, and resolves them. Returns the bundles in the same order. */

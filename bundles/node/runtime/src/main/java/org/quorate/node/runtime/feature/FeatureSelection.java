@@ -105,6 +105,15 @@ public record FeatureSelection(
         return enabled;
     }
 
+    /** Returns the bundles to start. With {@code --passive}, they include those that only read and edit the files of the omitted features. */
+    public List<FeatureIndex.Jar> jars() throws FeatureException {
+        var features = enabled();
+        if (options.contains("passive") && features.contains("inventory")) {
+            features.add("passive");
+        }
+        return index.jarsOf(features);
+    }
+
     /** Returns the bundles of the features that only {@code --passive} omits, including libraries that other features share. */
     public List<FeatureIndex.Jar> passiveJars() throws FeatureException {
         var others =
@@ -132,7 +141,7 @@ public record FeatureSelection(
     }
 
     /** Returns why the options of the node do not allow a feature, with the remedy. */
-    Optional<String> obstacle(String name) throws FeatureException {
+    public Optional<String> obstacle(String name) throws FeatureException {
         for (var needed : index.withRequired(name)) {
             var traits = index.feature(needed).traits();
             if (traits.contains("manager") && options.contains("passive")) {
