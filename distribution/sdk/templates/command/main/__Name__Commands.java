@@ -2,21 +2,22 @@ package __package__;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.quorate.spi.command.Audited;
-import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
-/** Shell commands that keep a message in the cluster file system, where every node can read it. */
-@Component(service = __Name__Commands.class)
-@GogoCommand(scope = "__word__", function = {"set", "show"})
-public final class __Name__Commands {
+/** Commands and routes that keep a message in the cluster file system, where every node can read it. */
+@Component
+public final class __Name__Commands implements OperationProvider {
     private static final String FILE = "__name__.txt";
 
     private final ClusterTree tree;
@@ -26,24 +27,23 @@ public final class __Name__Commands {
         this.tree = tree;
     }
 
-    @Descriptor("Sets the message on all nodes")
-    @Audited
-    public void set(@Descriptor("the new message") String text) throws CommandFailedException, InterruptedException {
-        try {
-            ClusterTree.await(tree.put(FILE, text.getBytes(UTF_8)));
-        } catch (TreeException e) {
-            throw new CommandFailedException(e.getMessage());
-        }
+    @Operation("Set the message on all nodes.")
+    @Route("PUT /cluster/__word__/message")
+    @Command("__word__ set {text}")
+    @Allowed("Sys.Modify")
+    public void set(@Field("the new message") String text) throws TreeException, InterruptedException {
+        ClusterTree.await(tree.put(FILE, text.getBytes(UTF_8)));
     }
 
-    @Descriptor("Shows the message")
-    public String show() throws CommandFailedException, InterruptedException {
-        try {
-            ClusterTree.await(tree.sync()); // includes what another node has just written
-            return new String(tree.content(FILE), UTF_8);
-        } catch (TreeException e) {
-            throw new CommandFailedException(
-                    e.error() == TreeError.ENOENT ? "there is no message; set one with __word__:set TEXT" : e.getMessage());
+    @Operation("Show the message.")
+    @Route("GET /cluster/__word__/message")
+    @Command("__word__ show")
+    @Allowed(Allowed.USERS)
+    public String show() throws TreeException, InterruptedException {
+        ClusterTree.await(tree.sync()); // includes what another node has just written
+        if (!tree.has(FILE)) {
+            throw new OperationException(OperationException.Kind.MISSING, "there is no message; set one with 'quorate __word__ set TEXT'");
         }
+        return new String(tree.content(FILE), UTF_8);
     }
 }

@@ -13,14 +13,15 @@ import org.quorate.spi.operation.OperationProvider;
 
 /** Calls providers through their bindings without a node, as the tests of a feature do. */
 public final class DirectCalls {
+    final AuditTrail audit = new AuditTrail();
     private final RouteDispatcher routes;
     private final CommandDispatcher commands;
 
     /** Reads the declarations, and throws if one is invalid. */
     public DirectCalls(OperationProvider... services) {
         var providers = Providers.of(services);
-        routes = new RouteDispatcher(providers, new AuditTrail());
-        commands = new CommandDispatcher(providers, new AuditTrail());
+        routes = new RouteDispatcher(providers, audit);
+        commands = new CommandDispatcher(providers, audit);
     }
 
     /** Sends a request such as {@code PUT /cluster/options} with {@code NAME=VALUE} parameters, and returns maps, lists and scalars. */

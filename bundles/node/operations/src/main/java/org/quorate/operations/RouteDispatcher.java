@@ -17,7 +17,6 @@ import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
 import org.quorate.input.Excerpt;
-import org.quorate.operations.declaration.Binding;
 import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.declaration.RouteBinding;
 import org.quorate.operations.reply.Replies;
@@ -130,7 +129,7 @@ public final class RouteDispatcher {
         } finally {
             // The node that handles a request records it. Anonymous callers must not be able to fill the log.
             if (forwarded.isEmpty() && !binding.declaration().isForWorld()) {
-                record(binding, request, server, status);
+                record(target.route, request, server, status);
             }
         }
     }
@@ -168,7 +167,8 @@ public final class RouteDispatcher {
                 .toList());
     }
 
-    private void record(Binding binding, Request request, Request.Server server, int status) {
+    private void record(RouteBinding route, Request request, Request.Server server, int status) {
+        var binding = route.binding();
         var user = request.context().caller().getName();
         var action = request.method() + " " + String.join("/", request.path());
         if (binding.isReadOnly() && !server.logsReads()) {
@@ -176,7 +176,9 @@ public final class RouteDispatcher {
             return;
         }
         var details = new StringJoiner(" ", " (", ")").setEmptyValue("");
-        new TreeMap<>(request.parameters()).forEach((name, values) -> {
+        var parameters = new TreeMap<>(request.parameters());
+        route.path().match(request.path()).orElseThrow().keySet().forEach(parameters::remove);
+        parameters.forEach((name, values) -> {
             if (status == OK || binding.declaration().parameters().containsKey(name)) {
                 details.add(name + "="
                         + (binding.isRecorded(name, status == OK) ? quoted(String.join(",", values)) : "***"));

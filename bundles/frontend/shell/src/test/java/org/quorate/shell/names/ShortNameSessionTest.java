@@ -75,7 +75,9 @@ class ShortNameSessionTest {
             add("plugin-" + letter, "greet", false);
             assertThat(resolved("greet")).isEqualTo("plugin-" + letter + ":greet");
         }
-        add("tree", "greet", true);
+        add("ha", "greet", true);
+        assertThat(resolved("greet")).as("a new built-in command").isEqualTo("plugin-a:greet");
+        add("tree", "greet", false);
         assertThat(resolved("greet")).isEqualTo("tree:greet");
     }
 

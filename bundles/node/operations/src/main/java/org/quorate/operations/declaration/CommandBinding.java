@@ -15,7 +15,7 @@ public record CommandBinding(CommandSyntax syntax, Binding binding) {
 
     /** Returns a binding for each combination of the alternative words. */
     static List<CommandBinding> parse(String text, Binding binding) {
-        if (!text.matches("[a-z][a-z0-9|-]*( [a-z_][a-z0-9_|-]*)+( \\{[\\w=-]+}| \\{[\\w=-]+\\.{3}}$)*")) {
+        if (!text.matches("[a-z][a-z0-9_|-]*( [a-z_][a-z0-9_|-]*)+( \\{[\\w=-]+}| \\{[\\w=-]+\\.{3}}$)*")) {
             throw new IllegalArgumentException("the command '" + text
                     + "' must be a noun and a verb in lower case, followed by operands such as {id}");
         }
