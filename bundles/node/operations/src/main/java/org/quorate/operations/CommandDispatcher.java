@@ -82,9 +82,10 @@ public final class CommandDispatcher {
         var outcome = "failed";
         try {
             line = new CommandLine(syntax, rest);
-            binding.validate(line.values());
+            var values = target.command.withPrompted(line.values(), context);
+            binding.validate(values);
             usage = "";
-            var result = target.provider.call(binding, context, line.values(), () -> new Subpaths(List.of()));
+            var result = target.provider.call(binding, context, values, () -> new Subpaths(List.of()));
             if (!(result instanceof CommandResult own && own.exitCode() == CommandResult.FAILED)) {
                 outcome = "done";
             }

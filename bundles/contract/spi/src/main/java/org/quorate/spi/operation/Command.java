@@ -30,6 +30,12 @@ public @interface Command {
      */
     String view() default "";
 
+    /**
+     * Returns the name of a parameter whose value is the next line of standard input, because other users can see arguments. If the parameter
+     * is optional, its option becomes a flag.
+     */
+    String prompted() default "";
+
     /** Holds the repeated annotations. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.METHOD)

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /** Identifies the commands that read a secret from their input. On a terminal, the node or the client reads that line without echo. */
 public final class SecretInput {
-    private static final Pattern COMMANDS =
-            Pattern.compile("\\s*((\\w+:)?passwd\\s+\\S+|settings:set\\s+\\S+\\s+\\S+)\\s*");
+    private static final Pattern COMMANDS = Pattern.compile("\\s*((\\w+:)?passwd\\s+\\S+|settings:set\\s+\\S+\\s+\\S+"
+            + "|(user|realm|pveum):.*\\s--?(pa\\w*|totp)(\\s.*)?)\\s*");
 
     private SecretInput() {}
 

@@ -66,6 +66,7 @@ public record Declarations(List<RouteBinding> routes, List<CommandBinding> comma
         for (var command : method.getAnnotationsByType(Command.class)) {
             commands.addAll(CommandBinding.parse(
                     expand(provider, command.value()),
+                    command.prompted(),
                     new Binding(
                             method,
                             description,

@@ -1,13 +1,17 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.access.AccessControl;
+import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
+import org.quorate.access.Ticket;
 import org.quorate.access.UserConfig;
-import org.quorate.rest.response.ApiException;
+import org.quorate.pve.edit.UserConfigChanges;
+import org.quorate.spi.operation.OperationException;
 
 /** Decides what the caller of one request may do with accounts. Each {@code require} method refuses with status 403. */
 record Rights(Accounts accounts, Caller caller) {
@@ -16,27 +20,13 @@ record Rights(Accounts accounts, Caller caller) {
     private static final String MODIFY = "User.Modify";
     private static final String AUDIT = "Sys.Audit";
 
-    static Rights of(Accounts accounts, SecurityContext context) {
-        return new Rights(accounts, (Caller) context.getUserPrincipal());
-    }
-
-    /**
-     * Changes {@code user.cfg}, unless the result hands out privileges beyond the caller's own. All routes change the file this way. The change
-     * is tried once without the cluster-wide lock, so that refused requests do not occupy it.
-     */
-    void change(UnaryOperator<UserConfig> change) throws InterruptedException {
-        checked(change, accounts.present());
-        Edits.change(accounts, present -> checked(change, present));
-    }
-
-    private UserConfig checked(UnaryOperator<UserConfig> change, UserConfig present) {
-        var next = change.apply(present);
-        accounts.findEscalation(caller, present, next).ifPresent(Rights::refuse);
-        return next;
+    /** Changes {@code user.cfg} within the caller's own privileges. Only a rollback bypasses this method. */
+    void change(UnaryOperator<UserConfig> change) throws AccessRefusedException, InterruptedException {
+        UserConfigChanges.apply(accounts, caller, change);
     }
 
     private static void refuse(String reason) {
-        throw ApiException.forbidden(reason);
+        throw OperationException.forbidden(reason);
     }
 
     boolean isToken() {
@@ -135,7 +125,7 @@ record Rights(Accounts accounts, Caller caller) {
      */
     void requireStoredPassword(String user) {
         if (!accounts.acceptsPassword(user)) {
-            throw ApiException.invalid(
+            throw OperationException.invalid(
                     "password",
                     "cannot be stored for users of realm " + UserConfig.realmOf(user)
                             + (user.endsWith("@pam")
@@ -144,6 +134,30 @@ record Rights(Accounts accounts, Caller caller) {
         }
         if (UserConfig.realmOf(user).equals("pam") && !caller.isRoot() && !(is(user) && accounts.hasPassword(user))) {
             refuse("only root@pam may store a password for " + user + "; change the machine's password with passwd");
+        }
+    }
+
+    /** Refuses a token, because the change would outlive it. */
+    void requireLogin(String changed) {
+        if (isToken()) {
+            throw new OperationException(
+                    OperationException.Kind.DENIED, "a token cannot change " + changed + "; log in as its user");
+        }
+    }
+
+    /** Requires the caller's password, except from root. A wrong one counts as a failed login. A ticket, which a login accepts, confirms nothing. */
+    void requirePassword(AccessControl access, String parameter, Optional<String> given, String origin)
+            throws InterruptedException {
+        if (caller.isRoot()) {
+            return;
+        }
+        var password = given.filter(text -> !text.startsWith(Ticket.START))
+                .orElseThrow(() ->
+                        OperationException.invalid(parameter, "must be the current password of " + caller.getName()));
+        try {
+            access.beginLogin(caller.getName(), password, origin);
+        } catch (AccessRefusedException e) {
+            refuse(parameter + " of " + caller.getName() + ": " + e.getMessage());
         }
     }
 }

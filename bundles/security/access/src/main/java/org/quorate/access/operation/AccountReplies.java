@@ -1,11 +1,10 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.access.Pool;
-import org.quorate.rest.resource.ResourceReply;
+import org.quorate.access.UserConfig;
 import org.quorate.spi.operation.Inline;
 import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Numeric;
@@ -89,13 +88,16 @@ public final class AccountReplies {
     public record Role(String roleid, String privs, boolean special) implements Reply {}
 
     /** An ACL entry; {@code type} is {@code user}, {@code group} or {@code token}. */
-    public record AclEntry(String path, String ugid, String type, String roleid, boolean propagate) implements Reply {}
-
-    /** A pool. Its members are present when one pool is requested. */
-    public record PoolReply(String poolid, Optional<String> comment, Optional<List<ResourceReply>> members)
-            implements Reply {
-        static PoolReply of(Pool pool, Optional<List<ResourceReply>> members) {
-            return new PoolReply(pool.name(), Optional.of(pool.comment()).filter(text -> !text.isEmpty()), members);
+    public record AclEntry(String path, String ugid, String type, String roleid, boolean propagate) implements Reply {
+        static AclEntry of(UserConfig.Rule rule) {
+            boolean group = rule.subject().startsWith(UserConfig.GROUP);
+            boolean token = rule.subject().contains(UserConfig.TOKEN);
+            return new AclEntry(
+                    rule.path(),
+                    group ? rule.subject().substring(1) : rule.subject(),
+                    group ? "group" : token ? "token" : "user",
+                    rule.role(),
+                    rule.propagates());
         }
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.inventory.command;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,13 +12,13 @@ import org.quorate.inventory.Inventory;
 import org.quorate.inventory.Storage;
 
 /** Looks up the members of pools. It does not filter by privilege: {@code Pool.Audit} shows all members of a pool. */
-public record PoolMembers(Inventory inventory) {
+record PoolMembers(Inventory inventory) {
     /**
      * Lists the existing members as {@code /cluster/resources} does, but each storage only once.
      *
      * @param type {@code qemu}, {@code lxc} or {@code storage}; null for all
      */
-    public List<ResourceReply> of(Pool pool, @Nullable String type) {
+    List<ResourceReply> of(Pool pool, @Nullable String type) {
         var members = new ArrayList<ResourceReply>();
         for (var guest : inventory.guests(new RootCaller())) {
             if (pool.guests().contains(guest.id()) && (type == null || type.equals(guest.type()))) {
@@ -37,7 +37,7 @@ public record PoolMembers(Inventory inventory) {
     }
 
     /** Returns the names of the storages that can become members. */
-    public Set<String> storageNames() {
+    Set<String> storageNames() {
         return inventory.storages(new RootCaller()).stream().map(Storage::name).collect(Collectors.toSet());
     }
 }

@@ -1,21 +1,24 @@
-package org.quorate.rest.accounts;
+package org.quorate.inventory.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
 import org.quorate.inventory.Inventory;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 
 class PoolEditTest {
     private static final String FILE = "pool:web:Web:100,999,typo:nfs:\npool:db::101::\n";
 
-    private final PoolEdit edit = new PoolEdit();
+    private String guests = "";
+    private String storages = "";
+    private boolean delete;
+    private boolean allowMove;
 
     /** Has every privilege, except on one path. */
     private record Barred(String path) implements Caller {
@@ -40,42 +43,46 @@ class PoolEditTest {
     }
 
     private String apply(String pool, String barred) {
-        var rights = new Rights(returning(Accounts.class, "unused"), new Barred(barred));
-        return edit.apply(UserConfig.parse(FILE), pool, rights, returning(Inventory.class, Set.of(100L, 101L, 102L)))
+        return new PoolEdit(Optional.empty(), guests, storages, delete, allowMove)
+                .apply(
+                        UserConfig.parse(FILE),
+                        pool,
+                        new Barred(barred),
+                        returning(Inventory.class, Set.of(100L, 101L, 102L)))
                 .text();
     }
 
     private void assertRefused(int status, String pool, String barred) {
         assertThatThrownBy(() -> apply(pool, barred))
                 .isInstanceOfSatisfying(
-                        ApiException.class,
-                        e -> assertThat(e.getResponse().getStatus()).isEqualTo(status));
+                        OperationException.class,
+                        e -> assertThat(e.kind().status()).isEqualTo(status));
     }
 
     @Test
     void anExistingGuestIsAddedByACallerWhoMayEditItsAcl() {
-        edit.guests = "102";
+        guests = "102";
         assertThat(apply("web", "")).isEqualTo(FILE.replace("100,", "100,102,"));
         assertRefused(403, "web", "/vms/102");
         assertRefused(404, "none", "");
-        edit.guests = "102,103";
+        guests = "102,103";
         assertRefused(400, "web", "");
     }
 
     @Test
     void aMoveNeedsTheFlagAndTheOtherPool() {
-        edit.guests = "101";
+        guests = "101";
         assertRefused(400, "web", "");
-        edit.allowMove = true;
+        allowMove = true;
         assertRefused(403, "web", "/pool/db");
         assertThat(apply("web", "")).isEqualTo("pool:web:Web:100,101,999,typo:nfs:\npool:db::::\n");
     }
 
     @Test
     void aMemberThatNoLongerExistsCanBeRemoved() {
-        edit.delete = true;
-        edit.guests = "999";
-        edit.storages = "nfs";
+        delete = true;
+        guests = "999";
+        storages = "nfs";
         assertThat(apply("web", "")).isEqualTo(FILE.replace("999,typo:nfs", "typo:"));
         assertRefused(400, "db", "");
     }

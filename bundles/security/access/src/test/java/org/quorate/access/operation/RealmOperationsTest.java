@@ -1,10 +1,9 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import jakarta.ws.rs.core.SecurityContext;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -18,25 +17,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
-import org.quorate.rest.edit.DigestParameter;
-import org.quorate.rest.edit.UpdateParameters;
-import org.quorate.rest.request.OpenParameters;
-import org.quorate.rest.response.ApiException;
+import org.quorate.access.operation.Names.RealmId;
+import org.quorate.pve.edit.DigestParameter;
+import org.quorate.pve.edit.UpdateParameters;
+import org.quorate.spi.operation.OpenParameters;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
 
-class RealmsResourceTest {
+class RealmOperationsTest {
     private static final String FILE = "domains.cfg";
     private static final String REALMS = "ad: corp\n\tserver1 dc\n\tdomain corp\n\tmode ldaps\n";
-    private static final UpdateParameters PLAIN = new UpdateParameters();
-    private static final OpenParameters NEW_REALM = OpenParameters.of(Map.of("server1", "dc", "domain", "a"));
-    private static final SecurityContext DELEGATE = holding("Realm.Allocate");
-    private static final SecurityContext ADMINISTRATOR = holding("Permissions.Modify");
+    private static final UpdateParameters PLAIN = new UpdateParameters(DigestParameter.ANY, null);
+    private static final RealmOperations.Settings NEW_REALM = settings(Map.of("server1", "dc", "domain", "a"));
+    private static final Caller DELEGATE = new Holder("Realm.Allocate");
+    private static final Caller ADMINISTRATOR = new Holder("Permissions.Modify");
 
     private final Map<String, String> files = new HashMap<>(Map.of(FILE, REALMS, "priv/realm/corp.pw", "secret"));
     private String users = "";
 
-    private final RealmsResource resource = new RealmsResource(
+    private final RealmOperations realms = new RealmOperations(
             fake(Accounts.class, (_, method, _) -> switch (method.getName()) {
                 case "present" -> UserConfig.parse(users);
                 case "hasPassword" -> true;
@@ -75,29 +75,29 @@ class RealmsResourceTest {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private static SecurityContext holding(String privilege) {
-        return fake(SecurityContext.class, (_, _, _) -> new Holder(privilege));
+    private static RealmOperations.Settings settings(Map<String, String> options) {
+        return new RealmOperations.Settings(Optional.empty(), new OpenParameters(options));
     }
 
     private void assertRefused(String reason, ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOf(ApiException.class).hasMessageContaining(reason);
+        assertThatThrownBy(request).isInstanceOf(OperationException.class).hasMessageContaining(reason);
         assertThat(files).containsEntry(FILE, REALMS);
     }
 
     @ParameterizedTest
     @CsvSource({"server1, other", "server2, other", "port, 1636", "mode, ldap", "mode, ''", "verify, 0"})
     void onlyAnAdministratorRedirectsAStoredPassword(String key, String value) throws InterruptedException {
-        var change = OpenParameters.of(Map.of(key, value));
-        assertRefused("priv/realm/corp.pw", () -> resource.change("corp", null, PLAIN, change, DELEGATE));
-        resource.change("corp", null, PLAIN, change, ADMINISTRATOR);
+        var change = settings(Map.of(key, value));
+        assertRefused("priv/realm/corp.pw", () -> realms.change(DELEGATE, new RealmId("corp"), change, PLAIN));
+        realms.change(ADMINISTRATOR, new RealmId("corp"), change, PLAIN);
         assertThat(files.get(FILE)).isNotEqualTo(REALMS);
     }
 
     @Test
     void aDelegateMovesARealmAfterDeletingItsPassword() throws InterruptedException {
-        var harmless = OpenParameters.of(Map.of("comment", "Staff", "server1", "dc", "server2", ""));
-        resource.change("corp", null, UpdateParameters.of(null, "password"), harmless, DELEGATE);
-        resource.change("corp", null, PLAIN, OpenParameters.of(Map.of("server1", "other")), DELEGATE);
+        var harmless = settings(Map.of("comment", "Staff", "server1", "dc", "server2", ""));
+        realms.change(DELEGATE, new RealmId("corp"), harmless, new UpdateParameters(DigestParameter.ANY, "password"));
+        realms.change(DELEGATE, new RealmId("corp"), settings(Map.of("server1", "other")), PLAIN);
         assertThat(files).containsOnlyKeys(FILE);
         assertThat(files.get(FILE)).contains("Staff", "server1 other");
     }
@@ -105,13 +105,14 @@ class RealmsResourceTest {
     @Test
     void aDelegatesNewRealmDoesNotInheritAPassword() {
         files.put("priv/realm/old.pw", "secret");
-        assertRefused("priv/realm/old.pw", () -> resource.add("old", "ad", null, NEW_REALM, DELEGATE));
+        assertRefused("priv/realm/old.pw", () -> realms.add(DELEGATE, new RealmId("old"), "ad", NEW_REALM));
     }
 
     @Test
     void aRealmNameCannotInvalidateThePasswordOfAnotherRealmsUser() {
         users = "user:ann@example.org@pve:1:0::::::\nuser:bob@corp@pve:1:0::::::\n";
-        assertRefused("ann@example.org@pve", () -> resource.add("example.org", "ad", null, NEW_REALM, ADMINISTRATOR));
-        assertRefused("bob@corp@pve", () -> resource.remove("corp", new DigestParameter(), ADMINISTRATOR));
+        assertRefused(
+                "ann@example.org@pve", () -> realms.add(ADMINISTRATOR, new RealmId("example.org"), "ad", NEW_REALM));
+        assertRefused("bob@corp@pve", () -> realms.remove(ADMINISTRATOR, new RealmId("corp"), DigestParameter.ANY));
     }
 }

@@ -1,15 +1,14 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import org.quorate.access.AccessControl;
-import org.quorate.access.AccessRefusedException;
-import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 
 /** What the changes of accounts have in common. */
 final class Edits {
@@ -17,24 +16,20 @@ final class Edits {
 
     private Edits() {}
 
-    /** Writes the next file without checking privileges; routes call {@link Rights#change}, except to roll back. */
-    static void change(Accounts accounts, Accounts.Change change) throws InterruptedException {
-        try {
-            accounts.change(change);
-        } catch (AccessRefusedException e) {
-            throw ApiException.conflict(e.getMessage());
+    /** Returns the fields of an entry, or refuses the call if there is none. */
+    static Map<String, String> existing(UserConfig file, UserConfig.Kind kind, String id) {
+        var fields = file.entries(kind).get(id);
+        if (fields == null) {
+            throw OperationException.notFound(kind.name().toLowerCase(Locale.ROOT) + " '" + id + "'");
         }
-    }
-
-    static ApiException missing(String kind, String id) {
-        return ApiException.notFound(kind + " '" + id + "'");
+        return fields;
     }
 
     /** Before anything is changed. */
     static void checkPassword(String password) {
         int length = password.getBytes(UTF_8).length;
         if (length < AccessControl.SHORTEST_PASSWORD || length > AccessControl.LONGEST_PASSWORD) {
-            throw ApiException.invalid(
+            throw OperationException.invalid(
                     "password",
                     "has " + length + " bytes; the length must be " + AccessControl.SHORTEST_PASSWORD + " to "
                             + AccessControl.LONGEST_PASSWORD);
@@ -49,10 +44,8 @@ final class Edits {
                 .toList();
     }
 
-    /** What is given takes the place of what was there. */
-    static void put(Map<String, String> fields, String name, @Nullable Object given) {
-        if (given != null) {
-            fields.put(name, given instanceof Boolean truth ? truth ? "1" : "0" : given.toString());
-        }
+    /** Replaces a field if a value is given. */
+    static void put(Map<String, String> fields, String name, Optional<?> given) {
+        given.ifPresent(value -> fields.put(name, value instanceof Boolean flag ? flag ? "1" : "0" : value.toString()));
     }
 }

@@ -1,4 +1,4 @@
 @NullMarked
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.access.Realm;
-import org.quorate.rest.edit.UpdateParameters;
-import org.quorate.rest.response.ApiException;
+import org.quorate.pve.edit.DigestParameter;
+import org.quorate.pve.edit.UpdateParameters;
+import org.quorate.spi.operation.OperationException;
 
 class RealmOptionsTest {
     private static final Map<String, String> PRESENT = Map.of("server1", "dc", "domain", "example.org", "typo", "1");
@@ -41,7 +42,7 @@ class RealmOptionsTest {
     @Test
     void valuesAreStoredAsTheFileExpectsThem() {
         var given = Map.of("verify", "false", "comment", "a\nb", "server2", "");
-        assertThat(RealmOptions.changes("ad", PRESENT, given, UpdateParameters.of(null, "typo")))
+        assertThat(RealmOptions.changes("ad", PRESENT, given, new UpdateParameters(DigestParameter.ANY, "typo")))
                 .isEqualTo(Map.of("verify", "0", "comment", "a%0Ab", "server2", "", "typo", ""));
     }
 
@@ -56,8 +57,8 @@ class RealmOptionsTest {
         "comment, a, none"
     })
     void invalidChangesAreRefused(String key, String value, String delete) {
-        assertThatThrownBy(() ->
-                        RealmOptions.changes("ad", PRESENT, Map.of(key, value), UpdateParameters.of(null, delete)))
-                .isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> RealmOptions.changes(
+                        "ad", PRESENT, Map.of(key, value), new UpdateParameters(DigestParameter.ANY, delete)))
+                .isInstanceOf(OperationException.class);
     }
 }

@@ -1,4 +1,4 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.access.Realm;
+import org.quorate.access.operation.AccountReplies.ListedRealm;
+import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.DomainsConfig;
 import org.quorate.pve.formats.KeySchema;
 import org.quorate.pve.formats.TextEncoding;
 import org.quorate.pve.formats.Values;
-import org.quorate.rest.accounts.AccountReplies.ListedRealm;
-import org.quorate.rest.edit.UpdateParameters;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 
 /** Converts the keys of a realm between {@code domains.cfg} and the API. */
 final class RealmOptions {
@@ -93,7 +93,7 @@ final class RealmOptions {
             }
         }
         if (!errors.isEmpty()) {
-            throw ApiException.invalid(errors);
+            throw OperationException.invalid(errors);
         }
         return changes;
     }

@@ -1,4 +1,4 @@
-package org.quorate.rest.accounts;
+package org.quorate.access.operation;
 
 import java.time.Instant;
 import java.util.List;
