@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -12,7 +13,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.input.Excerpt;
-import org.quorate.operations.declaration.Binding;
 import org.quorate.operations.declaration.CommandBinding;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.spi.command.CommandFailedException;
@@ -91,9 +91,15 @@ public final class CommandDispatcher {
             }
             return result;
         } catch (OperationException e) {
+            boolean optionValues = line != null
+                    && !usage.isEmpty()
+                    && line.hasOptionValues(e.errors().keySet());
+            int exitCode = e.kind() == OperationException.Kind.INVALID
+                    ? usageExitCode(target, optionValues)
+                    : CommandResult.FAILED;
             throw e.getCause() instanceof CommandFailedException own
                     ? own
-                    : new CommandFailedException(describe(syntax, e) + usage, exitCode(binding, e));
+                    : new CommandFailedException(describe(syntax, e) + usage, exitCode);
         } catch (InterruptedException e) {
             outcome = "interrupted";
             throw e;
@@ -104,7 +110,9 @@ public final class CommandDispatcher {
                         "shell",
                         context.caller().getName(),
                         String.join(" ", syntax.words()).replaceFirst(" ", ":")
-                                + (line == null ? " ..." : line.text(parameter -> binding.isRecorded(parameter, done))),
+                                + (line == null
+                                        ? " ..."
+                                        : line.text(parameter -> binding.isRecorded(parameter, done), done)),
                         !done && Thread.currentThread().isInterrupted() ? "interrupted" : outcome);
             }
         }
@@ -119,19 +127,23 @@ public final class CommandDispatcher {
         return targets.stream()
                 .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) == 0)
                 .max(Comparator.comparingInt(target -> target.subcommand().size()))
-                .orElseThrow(() ->
-                        new CommandFailedException(name.replace(':', ' ') + ": expected one of these commands: "
+                .orElseThrow(() -> new CommandFailedException(
+                        name.replace(':', ' ') + ": expected one of these commands: "
                                 + targets.stream()
                                         .map(target -> String.join(" ", target.subcommand()))
                                         .sorted()
-                                        .collect(Collectors.joining(", "))));
+                                        .collect(Collectors.joining(", ")),
+                        usageExitCode(targets.getFirst(), false)));
     }
 
-    private static int exitCode(Binding binding, OperationException refusal) {
-        var usage = binding.method().getDeclaringClass().getAnnotation(UsageExitCode.class);
-        return usage != null && refusal.kind() == OperationException.Kind.INVALID
-                ? usage.value()
-                : CommandResult.FAILED;
+    private static int usageExitCode(Target target, boolean optionValues) {
+        var noun = target.command.syntax().words().getFirst();
+        return Optional.ofNullable(
+                        target.command.binding().method().getDeclaringClass().getAnnotation(UsageExitCode.class))
+                .filter(usage -> usage.noun().isEmpty() || usage.noun().equals(noun))
+                .filter(usage -> usage.optionValues() || !optionValues)
+                .map(UsageExitCode::value)
+                .orElse(CommandResult.FAILED);
     }
 
     /** Returns one line for each problem. */

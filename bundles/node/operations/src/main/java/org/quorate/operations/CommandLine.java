@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -128,12 +129,23 @@ public final class CommandLine {
         return values;
     }
 
+    /** Returns whether each of the parameters is an option that takes a value, and was given once. */
+    boolean hasOptionValues(Set<String> names) {
+        return names.stream()
+                .allMatch(name -> find(name).filter(option -> !option.isFlag()).isPresent()
+                        && values().getOrDefault(name, List.of()).size() == 1);
+    }
+
     /** Returns the arguments as they were typed, each after a space, with only the recorded values. */
-    String text(Predicate<String> recorded) {
+    String text(Predicate<String> recorded, boolean succeeded) {
         return items.stream()
                 .map(item -> " " + item.prefix
                         + item.value
                                 .map(value -> recorded.test(item.name) ? value : "***")
+                                // If an operand was forgotten, password=VALUE may have taken its place.
+                                .map(value -> succeeded || !item.prefix.isEmpty()
+                                        ? value
+                                        : value.replaceFirst("(?s)=.+", "=***"))
                                 .orElse(""))
                 .collect(Collectors.joining());
     }
