@@ -109,7 +109,8 @@ final class Runtimes implements Ports.Agents {
                 ? Optional.empty()
                 : Optional.of("a stop may take " + stop.toSeconds()
                         + " s, but the watchdog resets an isolated node whose stop takes "
-                        + defaults.timeout().toSeconds() + " s; lower the stop timeout, or raise timeout.seconds");
+                        + defaults.timeout().toSeconds()
+                        + " s; lower the stop timeout (with a watchdog, timeout.seconds must not exceed 60)");
     }
 
     @Override
