@@ -25,13 +25,12 @@ class CommandAuditTest {
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             drbd:status
             events:timeline feature:list
-            ha-manager:config ha-manager:groupconfig ha-manager:status health:doctor
+            health:doctor
             pvesm:list pvesm:path pvesm:status pvesr:list pvesr:log pvesr:status
             pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
             bundle:list config:plan config:status config:warnings
-            fence:dry-run fence:limit fence:pending
             firewall:compile firewall:status
-            fence:agent fence:agents fence:check fence:history fence:status ha:members ha:status ha:types node:state plugin:list
+            ha:members node:state plugin:list
             pvecm:apiver pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
@@ -57,7 +56,7 @@ class CommandAuditTest {
         assertThat(others)
                 .as("mark a command @Audited if it changes state; otherwise add it to EXEMPT")
                 .containsExactlyInAnyOrderElementsOf(EXEMPT);
-        assertThat(audited).contains("ha:add", "bundle:stop", "transport:swap", "corosync:corosync-cfgtool");
+        assertThat(audited).contains("bundle:stop", "transport:swap", "corosync:corosync-cfgtool");
     }
 
     private static boolean isAudited(JavaClass type, String name) {

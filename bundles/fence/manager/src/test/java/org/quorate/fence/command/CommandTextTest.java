@@ -19,9 +19,9 @@ class CommandTextTest {
 
     @Test
     void checkFailsForAnUnknownNodeAndStillListsTheDevices() throws Exception {
-        assertThatThrownBy(() -> FenceCommands.requireKnownNodes(probed("unknown node n2; known nodes: n1")))
+        assertThatThrownBy(() -> FenceOperations.requireKnownNodes(probed("unknown node n2; known nodes: n1")))
                 .hasMessageContainingAll("fence_dummy", "unknown node n2", "not in the cluster");
-        assertThat(FenceCommands.requireKnownNodes(probed("unreachable"))).hasSize(1);
+        assertThat(FenceOperations.requireKnownNodes(probed("unreachable"))).hasSize(1);
     }
 
     @Test

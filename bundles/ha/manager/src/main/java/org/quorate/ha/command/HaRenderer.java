@@ -6,7 +6,7 @@ import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceType;
 import org.quorate.spi.command.ResultRenderer;
 
-/** Renders the results of {@link HaCommands} for the shell. */
+/** Renders the results of {@link HaStatusOperations} for the shell. */
 @Component
 public final class HaRenderer implements ResultRenderer {
     @Override

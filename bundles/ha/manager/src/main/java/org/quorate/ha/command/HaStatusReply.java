@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.ha.command;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package org.quorate.rest.resource;
+package org.quorate.fence.command;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.quorate.fence.FenceDevice;
 import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Reply;
 
-/** The replies of {@link FenceResource} about configured devices and their agents. */
+/** The replies of {@link DeviceOperations} about configured devices and their agents. */
 public final class FenceDeviceReplies {
     private FenceDeviceReplies() {}
 
