@@ -14,6 +14,11 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.operations</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.support</artifactId>
     </dependency>
     <dependency>
@@ -27,11 +32,6 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.pve.formats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.felix</groupId>
-      <artifactId>org.apache.felix.gogo.runtime</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -23,10 +23,9 @@ class CommandAuditTest {
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:pauses bench:throughput
-            drbd:status
             events:timeline feature:list
             health:doctor
-            pvesm:list pvesm:path pvesm:status pvesr:list pvesr:log pvesr:status
+            pvesr:list pvesr:log pvesr:status
             pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
             bundle:list config:plan config:status config:warnings
             firewall:compile firewall:status
@@ -37,7 +36,7 @@ class CommandAuditTest {
             settings:__key settings:__pid settings:__value settings:list settings:show
             sbd:list sbd:status
             ring:links ring:matrix ring:status shell:exit shell:help shell:json
-            status:kv status:log status:versions status:write task:list task:log transport:list
+            status:kv status:log status:versions status:write transport:list
             tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync
             """.strip().split("\\s+"));
 

@@ -9,11 +9,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.rest.resource.ClusterResource;
 import org.quorate.rest.resource.NodeResource;
 import org.quorate.rest.resource.VersionResource;
-import org.quorate.rest.task.NodeTasksResource;
+import org.quorate.rest.terminal.TerminalsResource;
 
 class BuiltInRoutesTest {
     private final BuiltInRoutes routes = new BuiltInRoutes(
-            List.of(VersionResource.class, ClusterResource.class, NodeResource.class, NodeTasksResource.class));
+            List.of(VersionResource.class, ClusterResource.class, NodeResource.class, TerminalsResource.class));
 
     @ParameterizedTest
     @ValueSource(
@@ -25,7 +25,7 @@ class BuiltInRoutesTest {
                 "cluster/{any}",
                 "nodes/n1",
                 "nodes/{n}/status",
-                "nodes/{n}/tasks/{u}/log",
+                "nodes/{n}/terminals/sessions/{u}/output",
                 "cluster/{rest:.{1,9}}"
             })
     void pathsThatReceiveBuiltInRequestsAreFound(String path) {

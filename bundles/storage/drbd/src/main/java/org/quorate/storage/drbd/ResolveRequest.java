@@ -1,41 +1,23 @@
 package org.quorate.storage.drbd;
 
-import java.util.List;
 import java.util.stream.Collectors;
+import org.quorate.spi.operation.Name;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.rest.Field;
 import org.quorate.storage.DrbdStatus;
 import org.quorate.storage.drbd.core.Names;
 import org.quorate.storage.drbd.core.RefusedException;
 
 /** The arguments of {@code drbd:resolve}. */
-record ResolveRequest(String resource, String keep, boolean confirmed) {
-    static final String USAGE = "RESOURCE --keep NODE [--yes]";
-
-    static ResolveRequest parse(List<String> arguments) throws RefusedException {
-        String resource = null;
-        String keep = null;
-        boolean confirmed = false;
-        for (var words = arguments.iterator(); words.hasNext(); ) {
-            var word = words.next();
-            if (word.equals("--yes")) {
-                confirmed = true;
-            } else if (word.equals("--keep") && keep == null && words.hasNext()) {
-                keep = words.next();
-            } else if (word.startsWith("--keep=") && keep == null) {
-                keep = word.substring("--keep=".length());
-            } else if (resource == null && Names.isResource(word)) {
-                resource = word;
-            } else {
-                throw usage("unexpected argument '" + word + "'");
-            }
+public record ResolveRequest(
+        @Field("DRBD resource") String resource,
+        @Field("node whose data is kept") String keep,
+        @Name("yes") @Field("do not ask for confirmation") boolean confirmed) {
+    /** Refuses a name that drbdadm would not read as one resource. */
+    public ResolveRequest {
+        if (!Names.isResource(resource)) {
+            throw OperationException.invalid("resource", "must be the name of one DRBD resource");
         }
-        if (resource == null || keep == null) {
-            throw usage(resource == null ? "the resource is missing" : "--keep NODE is missing");
-        }
-        return new ResolveRequest(resource, keep, confirmed);
-    }
-
-    private static RefusedException usage(String problem) {
-        return new RefusedException(problem + "; usage: drbd:resolve " + USAGE);
     }
 
     /** Returns the other node that has the resource. */

@@ -2,61 +2,58 @@ package org.quorate.storage.drbd;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.events.Occurrence;
 import org.quorate.events.Severity;
-import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
-import org.quorate.spi.command.SessionVariables;
 import org.quorate.spi.command.Table;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.rest.Allowed;
+import org.quorate.storage.DrbdStatus;
 import org.quorate.storage.drbd.core.Plan;
 import org.quorate.storage.drbd.core.RefusedException;
 import org.quorate.tasks.Tasks;
 
-/** The shell commands. The shell admits only users who are equivalent to root. */
-@Component(service = DrbdCommands.class)
-@GogoCommand(
-        scope = "drbd",
-        function = {"status", "resolve"})
-public final class DrbdCommands {
+/** Shows DRBD resources, and resolves a split brain. */
+@Component
+public final class DrbdOperations implements OperationProvider {
     private static final int MAX_ANSWER_LENGTH = 80;
 
     private final DrbdService drbd;
     private final Tasks tasks;
 
-    /** Creates the commands. */
+    /** Creates the operations. */
     @Activate
-    public DrbdCommands(@Reference DrbdService drbd, @Reference Tasks tasks) {
+    public DrbdOperations(@Reference DrbdService drbd, @Reference Tasks tasks) {
         this.drbd = drbd;
         this.tasks = tasks;
     }
 
-    /** Shows the resources, followed by their problems. */
-    @Descriptor("Shows the role, connection state and disk state of each DRBD resource on each node")
-    public Object status(CommandSession session, @Descriptor("[--json]") String[] arguments) throws Exception {
-        if (List.of(arguments).equals(List.of("--json"))) {
-            return session.execute("json (drbd:status)");
-        }
-        if (arguments.length > 0) {
-            throw failure("unexpected arguments; usage: drbd:status [--json]");
-        }
-        var status = drbd.status();
+    @Operation("Show the role, connection state and disk state of each DRBD resource on each online node.")
+    @Route("GET /cluster/drbd")
+    @Command(value = "drbd status", view = "table")
+    @Allowed("Sys.Audit")
+    public DrbdStatus status() {
+        return drbd.status();
+    }
+
+    static ProgramResult table(DrbdStatus result) {
         var table = new Table("Resource", "State", "Node", "Role", "Connection", "Disk", "Replication");
-        var problems = new ArrayList<>(status.errors());
-        for (var resource : status.resources()) {
+        var problems = new ArrayList<>(result.errors());
+        for (var resource : result.resources()) {
             for (var copy : resource.copies()) {
                 table.row(Stream.of(
                                 resource.name(),
@@ -74,33 +71,32 @@ public final class DrbdCommands {
             }
         }
         var text = new StringBuilder(
-                status.resources().isEmpty() ? "No online node reports a DRBD resource.\n" : table.toString());
+                result.resources().isEmpty() ? "No online node reports a DRBD resource.\n" : table.toString());
         problems.forEach(problem -> text.append(Table.printable(problem)).append('\n'));
-        return ProgramResult.of(ProgramResult.OK, text.toString(), status);
+        return ProgramResult.of(ProgramResult.OK, text.toString(), result);
     }
 
-    /** Shows the plan, asks once, and follows the task. An interrupt does not stop the task. */
-    @Descriptor("Resolves a split brain by discarding the changes of the other node")
-    @Audited
-    public ProgramResult resolve(CommandSession session, @Descriptor(ResolveRequest.USAGE) String[] arguments)
+    @Operation(
+            "Resolve a split brain by discarding the changes of the other node.\nThe command shows its plan and asks once. An interrupt does not stop the task.")
+    @Command("drbd resolve {resource}")
+    public ProgramResult resolve(OperationContext context, ResolveRequest request)
             throws CommandFailedException, InterruptedException, IOException {
-        var console = session.getConsole();
+        var console = context.console();
         Consumer<String> print = line -> {
             console.println(Table.printable(line));
             console.flush();
         };
         Plan plan;
         try {
-            var request = ResolveRequest.parse(List.of(arguments));
             plan = drbd.resolver().plan(request.resource(), request.keep(), request.victim(drbd.status()));
             plan.describe().forEach(print);
             if (!request.confirmed()) {
-                confirm(session, plan);
+                confirm(context, plan);
             }
         } catch (RefusedException e) {
             throw failure(e.getMessage() + "\nNothing was changed.");
         }
-        var user = String.valueOf(session.get(SessionVariables.USER));
+        var user = context.caller().getName();
         var outcome = new CompletableFuture<Optional<String>>();
         var upid = tasks.run("drbdresolve", plan.resource(), user, log -> {
             var error = Optional.of("the task failed unexpectedly; see the node's log");
@@ -130,18 +126,18 @@ public final class DrbdCommands {
                 upid);
     }
 
-    private static void confirm(CommandSession session, Plan plan) throws RefusedException, IOException {
-        session.getConsole().print("Discard the changes on " + plan.victim() + "? [y/N] ");
-        session.getConsole().flush();
+    private static void confirm(OperationContext context, Plan plan) throws RefusedException, IOException {
+        context.console().print("Discard the changes on " + plan.victim() + "? [y/N] ");
+        context.console().flush();
         // A buffered reader would take input from the next command.
-        var keyboard = session.getKeyboard();
+        var keyboard = context.keyboard();
         var answer = new StringBuilder();
         for (int key = keyboard.read();
                 key >= 0 && key != '\n' && key != '\r' && answer.length() < MAX_ANSWER_LENGTH;
                 key = keyboard.read()) {
             answer.append((char) key);
         }
-        session.getConsole().println(); // piped input is not echoed
+        context.console().println(); // piped input is not echoed
         if (!answer.toString().strip().matches("(?i)y|yes")) {
             throw new RefusedException("not confirmed; answer yes, or give --yes");
         }

@@ -1,9 +1,8 @@
-package org.quorate.rest.storage;
+package org.quorate.storage.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import jakarta.ws.rs.core.SecurityContext;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -12,26 +11,27 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
 import org.quorate.node.demand.Demands;
-import org.quorate.rest.response.ApiException;
+import org.quorate.operations.DirectCalls;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.storage.Storages;
+import org.quorate.storage.Volumes;
 import org.quorate.tasks.Tasks;
 import org.quorate.tree.ClusterTree;
 
-class VolumesResourceTest {
+class VolumeOperationsTest {
     private static final String SPACE = "Datastore.AllocateSpace /storage/local";
     private static final String ALLOCATE = "Datastore.Allocate /storage/local";
 
     private final List<String> calls = new ArrayList<>();
-    private final VolumesResource resource = new VolumesResource(
+    private final VolumeOperations operations = new VolumeOperations(
+            fake(Storages.class, (_, method, arguments) -> calls.add(method.getName() + " " + arguments[0])),
+            fake(Volumes.class, (_, _, _) -> null),
             fake(
                     Demands.class,
-                    (_, _, _) -> Optional.of(fake(
-                            Storages.class,
-                            (_, method, arguments) -> calls.add(method.getName() + " " + arguments[0])))),
-            fake(Tasks.class, (_, _, arguments) -> {
-                ((Tasks.Work) arguments[3]).run(_ -> {});
-                return "UPID";
-            }),
+                    (_, _, _) -> Optional.of(fake(Tasks.class, (_, _, arguments) -> {
+                        ((Tasks.Work) arguments[3]).run(_ -> {});
+                        return "UPID";
+                    }))),
             fake(ClusterTree.class, (_, method, _) -> method.getName().equals("has") ? (Object) true : new byte[0]));
 
     private static <T> T fake(Class<T> type, InvocationHandler handler) {
@@ -44,12 +44,12 @@ class VolumesResourceTest {
             case "isRoot" -> false;
             default -> "ann@pve";
         });
-        resource.delete("n1", "local", volume, fake(SecurityContext.class, (_, _, _) -> caller));
+        new DirectCalls(operations).request(caller, "DELETE /nodes/n1/storage/local/content/" + volume);
     }
 
     @Test
     void aPrivilegeOnOneStorageDoesNotApplyToAnother() throws Exception {
-        assertThatThrownBy(() -> delete("other:iso/a.iso", ALLOCATE)).isInstanceOf(ApiException.class);
+        assertThatThrownBy(() -> delete("other:iso/a.iso", ALLOCATE)).isInstanceOf(OperationException.class);
         delete("iso/a.iso", ALLOCATE);
         assertThat(calls).containsExactly("requireUnused local:iso/a.iso", "freeUnused local:iso/a.iso");
     }

@@ -1,4 +1,4 @@
-package org.quorate.rest.task;
+package org.quorate.tasks.operations;
 
 import java.util.Optional;
 import org.quorate.spi.operation.Inline;

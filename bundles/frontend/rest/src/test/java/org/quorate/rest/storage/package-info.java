@@ -1,4 +1,0 @@
-@NullMarked
-package org.quorate.rest.storage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,88 @@
+package org.quorate.storage.operations;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.quorate.access.RootCaller;
+import org.quorate.operations.DirectCalls;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.FileEdit;
+
+class DefinitionOperationsTest {
+    private static final String FOREIGN = "# ours\r\nplugin: far\r\n\ttoken  7\r\n";
+
+    private final Map<String, String> files = new HashMap<>(Map.of("storage.cfg", FOREIGN));
+    private final DirectCalls calls = new DirectCalls(new DefinitionOperations((ClusterTree) Proxy.newProxyInstance(
+            ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
+                var path = (String) arguments[0];
+                var content = files.getOrDefault(path, "").getBytes(UTF_8);
+                return switch (method.getName()) {
+                    case "update" ->
+                        files.put(path, new String(((FileEdit<?>) arguments[1]).apply(content), UTF_8)) != null;
+                    case "has" -> files.containsKey(path);
+                    case "delete" -> CompletableFuture.completedFuture(files.remove(path));
+                    default -> content;
+                };
+            })));
+
+    private @Nullable Object request(String route, String... parameters) throws InterruptedException {
+        return calls.request(new RootCaller(), route, parameters);
+    }
+
+    @Test
+    void aPasswordStaysOutOfTheFileAndGoesWithItsStorage() throws Exception {
+        calls.command("pvesm add cifs smb --server nas --share a --password secret --disable true".split(" "));
+        assertThat(files.get("storage.cfg"))
+                .startsWith(FOREIGN)
+                .contains("\tdisable 1\r\n")
+                .doesNotContain("secret");
+        assertThat(files).containsEntry("priv/storage/smb.pw", "password=secret\n");
+        calls.command("pvesm set smb --password other".split(" "));
+        assertThat(files).containsEntry("priv/storage/smb.pw", "password=other\n");
+        calls.command("pvesm", "remove", "smb");
+        assertThat(files).containsOnlyKeys("storage.cfg");
+        assertThatThrownBy(() -> request("GET /storage/smb")).hasMessage("storage 'smb' does not exist");
+    }
+
+    @Test
+    void aPasswordCannotBeSetAndDeletedAtOnce() throws InterruptedException {
+        request("POST /storage", "storage=smb", "type=cifs", "server=nas", "share=a", "password=old");
+        assertThatThrownBy(() -> request("PUT /storage/smb", "delete=password", "password=new"))
+                .isInstanceOf(OperationException.class);
+        assertThat(files).containsEntry("priv/storage/smb.pw", "password=old\n");
+    }
+
+    @Test
+    void aStorageOfAnUnknownTypeCanBeChanged() throws InterruptedException {
+        var storage = (Map<?, ?>) Objects.requireNonNull(request("GET /storage/far"));
+        request("PUT /storage/far", "digest=" + storage.get("digest"), "nodes=n1;n2");
+        assertThat(files).containsEntry("storage.cfg", FOREIGN + "\tnodes n1,n2\r\n");
+    }
+
+    @Test
+    void aRefusedChangeWritesNothing() {
+        assertThatThrownBy(() -> request("PUT /storage/far", "digest=00", "disable=1"))
+                .hasMessageContaining("another digest");
+        for (var key : List.of("path=/other", "disabled=1", "content=isos", "password=a")) {
+            assertThatThrownBy(() -> request("PUT /storage/local", key)).as(key).isInstanceOf(OperationException.class);
+        }
+        assertThatThrownBy(() -> calls.command("pvesm", "set", "local", "--bwlimit=1\n\ndir: more"))
+                .hasMessageContaining("bwlimit: must be one line");
+        assertThatThrownBy(() -> calls.command("pvesm", "set", "local")).hasMessageContaining("no change is given");
+        assertThatThrownBy(() -> calls.command("pvesm", "add", "dir", "far", "--path=/a"))
+                .hasMessageContaining("already exists");
+        assertThatThrownBy(() -> calls.command("pvesm", "add", "dir", "near", "--disable"))
+                .hasMessageContaining("path: is required");
+        assertThat(files).isEqualTo(Map.of("storage.cfg", FOREIGN));
+    }
+}
