@@ -36,13 +36,14 @@ public final class KeyCheck implements HealthCheck, MetricSource {
         for (var peer : ring.authenticationFailures()) {
             sink.counter(
                     "quorate_peer_authentication_failures_total",
-                    "Packets from the addresses of a node that failed authentication.",
+                    "Packets from the addresses of a node that failed authentication; absent before the first.",
                     peer.packets(),
                     "peer",
                     peer.name());
             sink.flag(
                     "quorate_peer_key_mismatch",
-                    "Whether a node has a different cluster key or cipher.",
+                    "Whether a node has a different cluster key or cipher; absent until a packet fails"
+                            + " authentication.",
                     peer.keyMismatch(),
                     "peer",
                     peer.name());

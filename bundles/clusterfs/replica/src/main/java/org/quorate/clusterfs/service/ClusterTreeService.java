@@ -97,8 +97,9 @@ public final class ClusterTreeService implements ClusterTree {
                 name = "Maximum file size in bytes",
                 min = "1",
                 max = "1048576",
-                description = "Checked on the writing node. More than 1 MiB is not possible: other members"
-                        + " would refuse it.")
+                description =
+                        "Maximum size of one file. Checked on the writing node. More than 1 MiB is not possible: other"
+                                + " members" + " would refuse it.")
         int max_file_bytes() default 1048576;
 
         @AttributeDefinition(

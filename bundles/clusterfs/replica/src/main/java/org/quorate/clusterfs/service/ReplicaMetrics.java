@@ -84,16 +84,29 @@ final class ReplicaMetrics {
         for (var result : Result.values()) {
             sink.counter(
                     "quorate_store_writes_total",
-                    "Changes that callers on this node requested.",
+                    "Changes requested on this node: ok, rejected (invalid), no_quorum, or failed (timeout or I/O"
+                            + " error).",
                     (double) writes.get(result.ordinal()),
                     "result",
                     result.name().toLowerCase(Locale.ROOT));
         }
-        sink.histogram("quorate_delivery_seconds", "Time from a local change to its ordered delivery.", deliveries);
+        sink.histogram(
+                "quorate_delivery_seconds",
+                "Time from a local change of the cluster file system to its ordered delivery on this node.",
+                deliveries);
         sink.histogram("quorate_store_commit_seconds", "Duration of the store's transactions.", commits);
         sink.histogram("quorate_store_fsync_seconds", "Duration of the transactions that end with an fsync.", fsyncs);
-        sink.histogram("quorate_store_sync_seconds", "Duration of a synchronization of replicas.", synchronisations);
-        sink.histogram("quorate_lock_wait_seconds", "Time that ClusterTree.lock has waited.", lockWaits);
-        sink.counter("quorate_lock_broken_total", "Expired locks that this node removed.", (double) brokenLocks.get());
+        sink.histogram(
+                "quorate_store_sync_seconds",
+                "Duration of a synchronization of the replicas after a membership change.",
+                synchronisations);
+        sink.histogram(
+                "quorate_lock_wait_seconds",
+                "Time that ClusterTree.lock has waited. Programs that retry mkdir on the mount are not measured.",
+                lockWaits);
+        sink.counter(
+                "quorate_lock_broken_total",
+                "Removals of expired locks that this node requested; only the lowest member does.",
+                (double) brokenLocks.get());
     }
 }

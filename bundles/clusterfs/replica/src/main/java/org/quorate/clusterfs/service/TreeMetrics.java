@@ -30,17 +30,19 @@ public final class TreeMetrics implements MetricSource {
         sink.gauge("quorate_store_bytes_limit", "Limit of the total size.", (double) limits.maxBytes());
         sink.gauge("quorate_store_inodes", "Files and directories.", tree.entries());
         sink.gauge("quorate_store_inodes_limit", "Limit of files and directories.", limits.maxEntries());
-        sink.gauge("quorate_store_version", "Version of the cluster file system.", (double) tree.version());
+        sink.gauge("quorate_store_version", "Version, which every change increases.", (double) tree.version());
         int self = service.localNodeId();
         sink.flag(
                 "quorate_store_failed",
-                "Whether this node cannot store changes.",
+                "Whether this node cannot store changes: its database has failed, is stalled or is damaged.",
                 service.problems().stream().anyMatch(problem -> problem.nodeId() == self && problem.blocksWrites()));
         service.host()
                 .checksumMatched()
                 .ifPresent(matched -> sink.flag(
                         "quorate_store_replica_hash_match",
-                        "Whether the checksum matched in the last hourly verification.",
+                        "Whether the checksum matched that of the lowest member in the last hourly verification; absent"
+                                + " before the first. A replica that differs synchronizes at once, and reports 0 until the next"
+                                + " verification.",
                         matched));
         service.host().metrics().collect(sink);
         service.locks().stream()
@@ -49,6 +51,11 @@ public final class TreeMetrics implements MetricSource {
                 .distinct()
                 .sorted()
                 .limit(MAX_NAMED_LOCKS)
-                .forEach(name -> sink.gauge("quorate_lock_held", "Locks that this node holds.", 1, "lock", name));
+                .forEach(name -> sink.gauge(
+                        "quorate_lock_held",
+                        "1 for each lock that this node holds; at most 100 series.",
+                        1,
+                        "lock",
+                        name));
     }
 }

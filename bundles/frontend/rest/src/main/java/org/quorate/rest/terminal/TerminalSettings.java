@@ -10,7 +10,9 @@ public @interface TerminalSettings {
     String PID = "org.quorate.rest.terminal";
 
     /** Returns whether the API offers the node's Gogo shell. */
-    @AttributeDefinition(name = "Quorate shell", description = "Offer the node's Gogo shell.")
+    @AttributeDefinition(
+            name = "Quorate shell",
+            description = "Offer the node's Gogo shell, which can also run programs, in the API and the web console.")
     boolean shell() default true;
 
     /** Returns whether the API offers a login shell of the node's user. */

@@ -104,7 +104,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     @interface Config {
         @AttributeDefinition(
                 name = "Timeout",
-                description = "Seconds that a service has to start or to stop.",
+                description = "Seconds that a service has to start or to stop, unless it has timeouts of its own.",
                 min = "1")
         int timeout_seconds() default 60;
 
@@ -116,7 +116,9 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
         @AttributeDefinition(
                 name = "Fence delay",
-                description = "Seconds that a node with services may be unreachable before it is fenced.",
+                description =
+                        "Seconds that a node with services may be unreachable before it is fenced, unless its devices"
+                                + " report it as off.",
                 min = "0")
         int fence_delay_seconds() default 20;
 
@@ -141,8 +143,9 @@ public final class ResourceManager implements HighAvailability, MetricSource {
 
         @AttributeDefinition(
                 name = "Watchdog",
-                description =
-                        "Device that resets this machine if it is isolated and cannot stop its services, such as /dev/watchdog, or TYPE:DEVICE for a plugin. Empty disables the watchdog.")
+                description = "Device that resets this machine if it is isolated and cannot stop its services, such as"
+                        + " /dev/watchdog, or TYPE:DEVICE for a plugin. Empty disables the watchdog. While the device is"
+                        + " unusable, the node takes no services.")
         String watchdog() default "";
 
         @AttributeDefinition(
@@ -155,7 +158,9 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         @AttributeDefinition(
                 name = "Lease",
                 description =
-                        "Seconds after which a node with a watchdog stops its services when it is isolated, and after which a node whose HA is stalled is fenced.",
+                        "Seconds after which a node with a watchdog stops its services when it is isolated, and after"
+                                + " which a node whose HA is stalled is fenced. Keep it above 40: the cluster file system can stall"
+                                + " for 30 s when a node joins.",
                 min = "5")
         int lease_seconds() default 60;
     }

@@ -12,7 +12,7 @@ final class SafetyMetrics {
         sink.flag("quorate_watchdog_armed", "Whether the watchdog is running.", margin.isPresent());
         margin.ifPresent(left -> sink.gauge(
                 "quorate_watchdog_margin_seconds",
-                "Time until this node stops its services, unless its lease is renewed.",
+                "While the watchdog runs: time until this node stops its services, unless its lease is renewed.",
                 left.toMillis() / 1e3));
         sink.flag(
                 "quorate_ha_cold_start_waiting",

@@ -42,7 +42,10 @@ final class RingMetrics {
     }
 
     void collect(MetricSink sink, Outgoing outgoing, long nowNanos) {
-        sink.histogram("quorate_token_rotation_seconds", "Token rotations without a token hold.", rotations);
+        sink.histogram(
+                "quorate_token_rotation_seconds",
+                "Token rotations without a token hold; an idle ring has few.",
+                rotations);
         sink.histogram("quorate_membership_forming_seconds", "Time from the gather phase to a new ring.", formations);
         sink.flag(
                 "quorate_membership_stuck",

@@ -24,7 +24,7 @@ public final class BundleMetrics implements MetricSource {
     public void collect(MetricSink sink) {
         sink.gauge(
                 "quorate_build_info",
-                "The versions of Quorate and Java.",
+                "Always 1. The labels are the versions of Quorate and Java.",
                 1,
                 "version",
                 context.getBundle().getVersion().toString(),

@@ -38,6 +38,9 @@ public final class ConnectivityMetrics implements MetricSource {
             var back = cells.get(new Direction(cell.nodeId(), entry.getKey().from(), cell.link()));
             return !cell.connected() && (cell.heard() || (back != null && back.connected()));
         });
-        sink.flag("quorate_connectivity_asymmetric", "Whether a link works in one direction only.", asymmetric);
+        sink.flag(
+                "quorate_connectivity_asymmetric",
+                "Whether a link between any two members works in one direction only.",
+                asymmetric);
     }
 }

@@ -59,15 +59,30 @@ public final class EventMetrics implements MetricSource, EventListener {
         sink.counter("quorate_quorum_lost_total", "Times that this node lost quorum.", total(EventTypes.QUORUM_LOST));
         Map.of("joined", EventTypes.MEMBER_JOINED, "left", EventTypes.MEMBER_LEFT, "lost", EventTypes.MEMBER_LOST)
                 .forEach((cause, type) -> sink.counter(
-                        "quorate_membership_changes_total", "Changes of members.", total(type), "cause", cause));
+                        "quorate_membership_changes_total",
+                        "Nodes that joined, left (announced their departure) or were lost (failed).",
+                        total(type),
+                        "cause",
+                        cause));
         Map.of("confirmed", EventTypes.FENCE_CONFIRMED, "failed", EventTypes.FENCE_FAILED)
                 .forEach((result, type) -> sink.counter(
-                        "quorate_fence_requests_total", "Fencing by this node.", total(type), "result", result));
+                        "quorate_fence_requests_total",
+                        "Fencing by this node: confirmed or failed.",
+                        total(type),
+                        "result",
+                        result));
         Map.of("ok", EventTypes.PLUGIN_SWAPPED, "failed", EventTypes.PLUGIN_FAILED)
                 .forEach((result, type) -> sink.counter(
-                        "quorate_plugin_swap_total", "Changes of plugins.", total(type), "result", result));
+                        "quorate_plugin_swap_total",
+                        "Plugins installed, replaced or removed: ok or failed.",
+                        total(type),
+                        "result",
+                        result));
         sink.histogram("quorate_fence_seconds", "Duration of fencing by this node.", fencing);
-        sink.histogram("quorate_ha_recovery_seconds", "Time from waiting for fencing to a new assignment.", recovery);
+        sink.histogram(
+                "quorate_ha_recovery_seconds",
+                "On the master: time from the wait for fencing to the new assignment of a service.",
+                recovery);
         sink.histogram("quorate_plugin_swap_seconds", "Duration of a change of a plugin.", swaps);
     }
 

@@ -54,7 +54,7 @@ public final class FenceMetrics implements MetricSource {
                 String[] labels = {"node", path.node(), "device", path.device(), "agent", path.agent()};
                 sink.flag(
                         "quorate_fence_test_success",
-                        "Whether the device passed its last probe.",
+                        "Whether the device passed this node's last probe; absent before the first.",
                         probe.power() != FencePath.Power.UNKNOWN
                                 && probe.problem().isEmpty(),
                         labels);

@@ -50,7 +50,7 @@ public final class HaMetrics implements MetricSource {
                     .count();
             sink.gauge(
                     "quorate_ha_resources",
-                    "HA services in each state.",
+                    "HA services of the cluster in each state.",
                     (double) count,
                     "state",
                     state.name().toLowerCase(Locale.ROOT));

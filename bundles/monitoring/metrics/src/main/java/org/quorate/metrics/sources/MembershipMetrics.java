@@ -63,10 +63,14 @@ public final class MembershipMetrics implements MetricSource {
         sink.counter(
                 "quorate_link_received_packets_total", "Valid packets received.", (double) link.received(), labels);
         if (connected && link.roundTripNanos() > 0) {
-            sink.gauge("quorate_link_rtt_seconds", "Recent round-trip time.", link.roundTripNanos() / 1e9, labels);
+            sink.gauge(
+                    "quorate_link_rtt_seconds",
+                    "Median round-trip time of the last 31 pings, while the link is up.",
+                    link.roundTripNanos() / 1e9,
+                    labels);
         }
         if (connected && link.mtuBytes() > 0) {
-            sink.gauge("quorate_link_mtu_bytes", "Largest packet known to reach the peer.", link.mtuBytes(), labels);
+            sink.gauge("quorate_link_mtu_bytes", "Path MTU, while the link is up.", link.mtuBytes(), labels);
         }
     }
 
@@ -75,11 +79,15 @@ public final class MembershipMetrics implements MetricSource {
         status.counters().forEach((key, total) -> {
             double value = total.doubleValue();
             switch (key) {
-                case "mcast_retx" -> sink.counter("quorate_retransmits_total", "Retransmitted messages.", value);
+                case "mcast_retx" ->
+                    sink.counter("quorate_retransmits_total", "Messages that this node retransmitted.", value);
                 case "operational_token_lost" ->
                     sink.counter("quorate_token_loss_total", "Tokens lost in an operational ring.", value);
                 case DROPPED + "unauthenticated" ->
-                    sink.counter("quorate_link_auth_failures_total", "Packets that failed authentication.", value);
+                    sink.counter(
+                            "quorate_link_auth_failures_total",
+                            "Packets from any address that failed authentication.",
+                            value);
                 default -> {}
             }
             if (key.startsWith(DROPPED)) {

@@ -39,6 +39,10 @@ public final class PauseMonitor implements MetricSource {
 
     @Override
     public void collect(MetricSink sink) {
-        sink.histogram("quorate_jvm_pause_seconds", "Delay of a timer that fires every 100 ms.", pauses);
+        sink.histogram(
+                "quorate_jvm_pause_seconds",
+                "Delay of a timer that fires every 100 ms, like corosync's schedmiss. A pause is understated by"
+                        + " up to 100 ms.",
+                pauses);
     }
 }

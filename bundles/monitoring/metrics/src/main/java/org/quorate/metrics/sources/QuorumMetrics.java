@@ -37,7 +37,12 @@ public final class QuorumMetrics implements MetricSource {
             sink.flag(name, "Whether this node is quorate.", status.quorate());
         }
         for (var name : List.of("quorate_quorum_votes", "ha_cluster_corosync_quorum_votes")) {
-            votes.forEach((type, count) -> sink.gauge(name, "The vote tally.", count, "type", type));
+            votes.forEach((type, count) -> sink.gauge(
+                    name,
+                    "The vote tally: expected_votes, highest_expected, total_votes and quorum.",
+                    count,
+                    "type",
+                    type));
         }
         for (var node : status.nodes()) {
             var help = "Votes of each member.";
@@ -54,12 +59,28 @@ public final class QuorumMetrics implements MetricSource {
                     "local",
                     Boolean.toString(node.nodeId() == status.localNodeId()));
         }
-        sink.gauge("quorate_quorum_reason_info", "Why this node is or is not quorate.", 1, "reason", reason(status));
+        sink.gauge(
+                "quorate_quorum_reason_info",
+                "Always 1. Why this node is or is not quorate: enough_votes, tie_breaker, no_provider,"
+                        + " too_few_votes, wait_for_all or blocked.",
+                1,
+                "reason",
+                reason(status));
         status.device().ifPresent(device -> {
             var flags =
                     List.of(device.seen().getOrDefault(status.localNodeId(), "").split(",", -1));
-            sink.flag("quorate_witness_up", "Whether the QDevice is alive.", flags.contains("A"), "witness", "qdevice");
-            sink.flag("quorate_witness_voting", "Whether its votes count here.", device.cast(), "witness", "qdevice");
+            sink.flag(
+                    "quorate_witness_up",
+                    "Whether the QDevice or quorum disk is alive. The label is qdevice for both.",
+                    flags.contains("A"),
+                    "witness",
+                    "qdevice");
+            sink.flag(
+                    "quorate_witness_voting",
+                    "Whether the witness's votes count here.",
+                    device.cast(),
+                    "witness",
+                    "qdevice");
         });
     }
 

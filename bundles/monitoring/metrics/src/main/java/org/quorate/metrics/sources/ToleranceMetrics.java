@@ -32,7 +32,7 @@ public final class ToleranceMetrics implements MetricSource {
                 .since()
                 .ifPresent(since -> sink.gauge(
                         "quorate_quorum_seconds_since_change",
-                        "Time since the quorum state last changed.",
+                        "Time since the quorum state last changed; absent until it first changes.",
                         Math.max(0, Duration.between(since, Instant.now()).toMillis()) / 1000.0));
     }
 }

@@ -159,8 +159,12 @@ public final class DrbdService implements Drbd, HealthCheck, MetricSource, PeerS
             if (own != null) {
                 boolean split = Diagnosis.of(name, copies).state() == Diagnosis.State.SPLIT_BRAIN;
                 sink.flag(
-                        "quorate_drbd_connected", "This node's copy is connected", own.isConnected(), "resource", name);
-                sink.flag("quorate_drbd_split_brain", "The copies have diverged", split, "resource", name);
+                        "quorate_drbd_connected",
+                        "Whether this node's copy is connected.",
+                        own.isConnected(),
+                        "resource",
+                        name);
+                sink.flag("quorate_drbd_split_brain", "Whether the copies have diverged.", split, "resource", name);
             }
         });
     }

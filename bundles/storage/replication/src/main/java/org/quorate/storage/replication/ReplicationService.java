@@ -170,18 +170,19 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
             String[] labels = {"id", status.id(), "target", status.target()};
             sink.gauge(
                     "quorate_replication_last_sync_timestamp_seconds",
-                    "The point in time that the last copy shows, or 0",
+                    "The point in time that the job's last copy shows, or 0.",
                     (double) status.lastSync().orElse(Instant.EPOCH).getEpochSecond(),
                     labels);
-            sink.gauge("quorate_replication_failures", "Failed runs since the last success", status.failures(), labels);
+            sink.gauge(
+                    "quorate_replication_failures", "Failed runs since the last success.", status.failures(), labels);
             sink.gauge(
                     "quorate_replication_duration_seconds",
-                    "Duration of the last run",
+                    "Duration of the last run.",
                     status.duration().toMillis() / 1e3,
                     labels);
             sink.gauge(
                     "quorate_replication_sent_bytes",
-                    "Disk data that the last successful run sent",
+                    "Disk data that the last successful run sent.",
                     (double) status.bytes(),
                     labels);
         }

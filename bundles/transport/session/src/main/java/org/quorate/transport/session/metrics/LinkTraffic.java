@@ -44,7 +44,12 @@ public final class LinkTraffic {
                 var number = Integer.toString(link);
                 bytes(sink, number, "sent", sent.get(link));
                 bytes(sink, number, "received", received.get(link));
-                sink.histogram("quorate_link_ping_seconds", "Round-trip times of pings.", pings[link], "link", number);
+                sink.histogram(
+                        "quorate_link_ping_seconds",
+                        "Round-trip times of the pings to all peers.",
+                        pings[link],
+                        "link",
+                        number);
             }
         }
     }
@@ -52,7 +57,8 @@ public final class LinkTraffic {
     private static void bytes(MetricSink sink, String link, String direction, long total) {
         sink.counter(
                 "quorate_link_bytes_total",
-                "UDP payload on the link.",
+                "UDP payload sent or received for all peers, including pings and invalid packets. A multicast"
+                        + " counts once for each peer.",
                 (double) total,
                 "link",
                 link,
