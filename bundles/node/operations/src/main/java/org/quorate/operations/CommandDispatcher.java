@@ -1,5 +1,7 @@
 package org.quorate.operations;
 
+import java.util.ArrayList;
+import java.util.Optional;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,7 +75,9 @@ public final class CommandDispatcher {
         var target = select(name, arguments);
         var syntax = target.command.syntax();
         var binding = target.command.binding();
-        var rest = arguments.subList(target.subcommand().size(), arguments.size());
+        var rest = new ArrayList<>(arguments);
+int start = Collections.indexOfSubList(arguments, target.subcommand());
+rest.subList(start, start + target.subcommand().size()).clear();
         if (rest.equals(List.of("--help"))) {
             return syntax.description() + "\n" + syntax.usage(name);
         }
@@ -127,6 +131,7 @@ public final class CommandDispatcher {
         return targets.stream()
                 .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) == 0)
                 .max(Comparator.comparingInt(target -> target.subcommand().size()))
+                .or(() -> afterOption(targets, arguments))
                 .orElseThrow(() -> new CommandFailedException(
                         name.replace(':', ' ') + ": expected one of these commands: "
                                 + targets.stream()
@@ -145,6 +150,12 @@ public final class CommandDispatcher {
                 .map(UsageExitCode::value)
                 .orElse(CommandResult.FAILED);
     }
+
+/** Finds a subcommand that follows an option, as in {@code pvecm:config --force confirm}, unless that is ambiguous. */
+private static Optional<Target> afterOption(List<Target> targets, List<String> arguments) {
+var named = targets.stream().filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) > 0).toList();
+return named.size() == 1 && arguments.getFirst().startsWith("-") ? Optional.of(named.getFirst()) : Optional.empty();
+}
 
     /** Returns one line for each problem. */
     private static String describe(CommandSyntax syntax, OperationException refusal) {

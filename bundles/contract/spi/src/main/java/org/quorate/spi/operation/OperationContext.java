@@ -38,6 +38,9 @@ public interface OperationContext {
         return new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
     }
 
+    /** Returns the standard output of a command, for bytes that must not be rendered. */
+    default OutputStream output() { return OutputStream.nullOutputStream(); }
+
     /** Writes a line to the standard error of a command at once. */
     default void warn(String line) {}
 

@@ -1,5 +1,6 @@
 package org.quorate.shell.guard;
 
+import java.io.OutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -41,7 +42,10 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         }
 
         @Override
-        public InputStream keyboard() {
+        public OutputStream output() { return System.out; }
+
+@Override
+public InputStream keyboard() {
             return session.getKeyboard();
         }
 

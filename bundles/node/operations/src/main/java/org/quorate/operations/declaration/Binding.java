@@ -1,5 +1,6 @@
 package org.quorate.operations.declaration;
 
+import org.quorate.spi.operation.Repeated;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ public final class Binding {
     /** The parameter that names the node of a route below {@link RouteBinding#NODE_PREFIX}. */
     public static final String NODE = "node";
 
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|keys?$|keyring");
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|keys?$|keyring|proxy");
 
     private record OnNode(@Field("node name") String node) {}
 
@@ -137,7 +138,7 @@ public final class Binding {
 
     /** Refuses invalid parameters, all in one exception. */
     public void validate(Map<String, List<String>> given) {
-        var errors = declaration.errors(given);
+        var errors = declaration.errors(joined(given));
         fixed.keySet().stream()
                 .filter(given::containsKey)
                 .forEach(name -> errors.put(name, "is not a parameter of this call"));
@@ -145,6 +146,13 @@ public final class Binding {
             throw OperationException.invalid(errors);
         }
     }
+
+private Map<String, List<String>> joined(Map<String, List<String>> given) {
+var repeated = signature.open.map(open -> open.getAnnotation(Repeated.class)).map(names -> List.of(names.value())).orElse(List.of());
+var values = new HashMap<>(given);
+values.replaceAll((name, texts) -> texts.size() > 1 && repeated.contains(name) ? List.of(String.join(",", texts)) : texts);
+return values;
+}
 
     private Map<String, List<String>> completed(Map<String, List<String>> given) {
         var values = new HashMap<>(given);
@@ -161,7 +169,7 @@ public final class Binding {
             Object provider, OperationContext context, Map<String, List<String>> given, Supplier<Subpaths> subpaths)
             throws ReflectiveOperationException {
         var arguments = signature.arguments(
-                new Signature.Input(context, completed(given), declaration.undeclared(given), subpaths));
+                new Signature.Input(context, completed(given), declaration.undeclared(joined(given)), subpaths));
         var result = method.invoke(provider, arguments);
         return view.isPresent() ? view.get().apply(provider, context, arguments, result) : result;
     }
