@@ -17,6 +17,7 @@
     <module>lib/corosync-conf</module>
     <module>lib/pve-formats</module>
     <module>lib/support</module>
+    <module>node/cluster</module>
     <module>node/conditions</module>
     <module>node/log-service</module>
     <module>node/corosync-conf-sync</module>
@@ -44,6 +45,7 @@
     <module>clusterfs/fuse</module>
     <module>clusterfs/history</module>
     <module>clusterfs/nio</module>
+    <module>clusterfs/operations</module>
     <module>clusterfs/replica</module>
     <module>clusterfs/sqlite</module>
     <module>clusterfs/status</module>

@@ -177,6 +177,10 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.cluster.operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.clusterfs</artifactId>
     </dependency>
     <dependency>
@@ -186,6 +190,10 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.compression.zstd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.clusterfs.operations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -27,17 +27,16 @@ class CommandAuditTest {
             health:doctor
             pvesr:list pvesr:log pvesr:status
             pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
-            bundle:list config:plan config:status config:warnings
+            bundle:list
             firewall:compile firewall:status
             ha:members node:state plugin:list
-            pvecm:apiver pvecm:explain pvecm:leavecheck pvecm:mtunnel pvecm:netcheck pvecm:nodes pvecm:status
+            pvecm:apiver pvecm:mtunnel pvecm:netcheck
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
             sbd:list sbd:status
             ring:links ring:matrix ring:status shell:exit shell:help shell:json
-            status:kv status:log status:versions status:write transport:list
-            tree:cat tree:conflicts tree:diff tree:history tree:locks tree:ls tree:snapshots tree:stat tree:status tree:sync
+            status:kv status:write transport:list
             """.strip().split("\\s+"));
 
     @Test

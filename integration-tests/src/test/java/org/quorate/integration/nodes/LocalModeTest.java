@@ -150,7 +150,7 @@ class LocalModeTest {
                 .startsWith("{\n\"data\": [\n{\"uid\": ")
                 .contains("\"node\": \"hp1\"", "\"msg\": \"disk \\\"3\\\" is exchanged\"}");
         assertThat(shell("status:log -n 1")).contains("disk \"3\" is exchanged").doesNotContain("starting");
-        assertThat(shell("status:log -n 0")).contains("-n: found 0, must be 1 to");
+        assertThat(shell("status:log -n 0")).contains("max: must be a number from 1 to");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package org.quorate.operations;
 
 import java.util.ArrayList;
-import java.util.Optional;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -76,8 +75,8 @@ public final class CommandDispatcher {
         var syntax = target.command.syntax();
         var binding = target.command.binding();
         var rest = new ArrayList<>(arguments);
-int start = Collections.indexOfSubList(arguments, target.subcommand());
-rest.subList(start, start + target.subcommand().size()).clear();
+        int start = Collections.indexOfSubList(arguments, target.subcommand());
+        rest.subList(start, start + target.subcommand().size()).clear();
         if (rest.equals(List.of("--help"))) {
             return syntax.description() + "\n" + syntax.usage(name);
         }
@@ -151,11 +150,15 @@ rest.subList(start, start + target.subcommand().size()).clear();
                 .orElse(CommandResult.FAILED);
     }
 
-/** Finds a subcommand that follows an option, as in {@code pvecm:config --force confirm}, unless that is ambiguous. */
-private static Optional<Target> afterOption(List<Target> targets, List<String> arguments) {
-var named = targets.stream().filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) > 0).toList();
-return named.size() == 1 && arguments.getFirst().startsWith("-") ? Optional.of(named.getFirst()) : Optional.empty();
-}
+    /** Finds a subcommand that follows an option, as in {@code pvecm:config --force confirm}, unless that is ambiguous. */
+    private static Optional<Target> afterOption(List<Target> targets, List<String> arguments) {
+        var named = targets.stream()
+                .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) > 0)
+                .toList();
+        return named.size() == 1 && arguments.getFirst().startsWith("-")
+                ? Optional.of(named.getFirst())
+                : Optional.empty();
+    }
 
     /** Returns one line for each problem. */
     private static String describe(CommandSyntax syntax, OperationException refusal) {

@@ -8,7 +8,7 @@ import org.quorate.history.Snapshot;
 import org.quorate.history.TreeChange;
 import org.quorate.spi.command.ResultRenderer;
 
-/** Renders the results of {@link HistoryCommands} for the shell. */
+/** Renders the results of {@link HistoryOperations} for the shell. */
 @Component
 public final class HistoryRenderer implements ResultRenderer {
     @Override

@@ -39,7 +39,9 @@ public interface OperationContext {
     }
 
     /** Returns the standard output of a command, for bytes that must not be rendered. */
-    default OutputStream output() { return OutputStream.nullOutputStream(); }
+    default OutputStream output() {
+        return OutputStream.nullOutputStream();
+    }
 
     /** Writes a line to the standard error of a command at once. */
     default void warn(String line) {}

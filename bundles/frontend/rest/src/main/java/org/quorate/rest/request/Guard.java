@@ -7,12 +7,9 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.SecurityContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.security.Principal;
-import java.util.List;
 import java.util.Map;
 import org.quorate.access.Caller;
-import org.quorate.operations.ByJoiner;
 import org.quorate.operations.declaration.Declaration;
 import org.quorate.rest.response.ApiException;
 
@@ -24,10 +21,7 @@ final class Guard implements ContainerRequestFilter {
     private final Callers callers;
     private final NodeProxy proxy;
 
-    private final Method method;
-
-    Guard(Method method, Declaration declaration, Callers callers, NodeProxy proxy) {
-        this.method = method;
+    Guard(Declaration declaration, Callers callers, NodeProxy proxy) {
         this.declaration = declaration;
         this.callers = callers;
         this.proxy = proxy;
@@ -42,9 +36,6 @@ final class Guard implements ContainerRequestFilter {
         var given = RequestBody.parameters(request, declaration);
         boolean hasBody = RequestBody.hasParameters(request, declaration);
         given.putAll(path);
-        if (method.isAnnotationPresent(Repeated.class)) {
-            List.of(method.getAnnotation(Repeated.class).value()).forEach(name -> join(given, name));
-        }
         refuse(declaration.errors(given));
         if (declaration.open()) {
             request.setProperty(
@@ -68,11 +59,6 @@ final class Guard implements ContainerRequestFilter {
         }
     }
 
-    private static void join(Map<String, List<String>> parameters, String name) {
-        parameters.computeIfPresent(
-                name, (_, values) -> values.size() > 1 ? List.of(String.join(",", values)) : values);
-    }
-
     /** What is below {@code /nodes/NODE} is answered by that node. */
     private static boolean isAboutNode(ContainerRequestContext request, MultivaluedMap<String, String> path) {
         return path.containsKey(NODE)
@@ -81,14 +67,6 @@ final class Guard implements ContainerRequestFilter {
 
     /** Who calls is known from here on, also if it is refused. */
     private void checkCaller(ContainerRequestContext request, MultivaluedMap<String, String> path) {
-        if (method.isAnnotationPresent(ByJoiner.class) && Callers.isJoiner(request)) {
-            checkPath(path);
-            request.setSecurityContext(new Identified(callers.joiner(
-                    request,
-                    path.getFirst(NODE),
-                    method.getAnnotation(ByJoiner.class).value())));
-            return;
-        }
         var caller = callers.identify(request);
         request.setSecurityContext(new Identified(caller));
         declaration.authorize(caller, path);
@@ -98,13 +76,6 @@ final class Guard implements ContainerRequestFilter {
         if (!errors.isEmpty()) {
             throw ApiException.invalid(errors);
         }
-    }
-
-    /** Before anything is done with it. */
-    private void checkPath(MultivaluedMap<String, String> path) {
-        var errors = declaration.errors(path);
-        errors.keySet().retainAll(path.keySet());
-        refuse(errors);
     }
 
     record Identified(Caller caller) implements SecurityContext {

@@ -102,7 +102,7 @@ public final class Guards implements DynamicFeature, Feature {
         var method = resource.getResourceMethod();
         try {
             var declaration = ResourceDeclarations.of(method);
-            context.register(new Guard(method, declaration, callers, proxy));
+            context.register(new Guard(declaration, callers, proxy));
             if (!method.isAnnotationPresent(Unaudited.class)) {
                 context.register(new Audit(audit.audit(), audit.each(), method.isAnnotationPresent(ReadOnly.class)));
             }

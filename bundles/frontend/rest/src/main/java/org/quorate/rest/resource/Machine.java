@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.osgi.framework.FrameworkUtil;
 import org.quorate.spi.operation.Reply;
 
 /** Measures this machine. Fields have the names that Proxmox VE uses. */
@@ -64,7 +65,7 @@ public final class Machine {
                 new Space(swap, freeSwap, freeSwap, freeSwap, swap - freeSwap),
                 new Space(disk, freeDisk, usableDisk, usableDisk, disk - freeDisk),
                 system.getName() + " " + system.getVersion(),
-                "quorate/" + VersionResource.ofThisSoftware().version());
+                "quorate/" + release());
     }
 
     /** Caches that the kernel can reclaim do not count as used. */
@@ -117,5 +118,10 @@ public final class Machine {
 
     private static long bytes(Map<String, String> memory, String key) {
         return Long.parseLong(memory.getOrDefault(key, "0").replace(" kB", "")) * KIB;
+    }
+
+    private static String release() {
+        var version = FrameworkUtil.getBundle(Machine.class).getVersion();
+        return version.getMajor() + "." + version.getMinor() + "." + version.getMicro();
     }
 }

@@ -83,12 +83,4 @@ public final class NodeResource {
                 now.getEpochSecond(),
                 now.getEpochSecond() + zone.getRules().getOffset(now).getTotalSeconds());
     }
-
-    /** Returns the version of Quorate on the node. */
-    @GET
-    @Path("version")
-    @Allowed(Allowed.USERS)
-    public VersionResource.Version version(@PathParam("node") @Field("node name") String node) {
-        return VersionResource.ofThisSoftware();
-    }
 }

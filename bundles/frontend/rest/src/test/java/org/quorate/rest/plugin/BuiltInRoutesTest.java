@@ -2,18 +2,36 @@ package org.quorate.rest.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.ws.rs.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.rest.resource.ClusterResource;
-import org.quorate.rest.resource.NodeResource;
-import org.quorate.rest.resource.VersionResource;
-import org.quorate.rest.terminal.TerminalsResource;
 
 class BuiltInRoutesTest {
-    private final BuiltInRoutes routes = new BuiltInRoutes(
-            List.of(VersionResource.class, ClusterResource.class, NodeResource.class, TerminalsResource.class));
+    private final BuiltInRoutes routes =
+            new BuiltInRoutes(List.of(Version.class, Cluster.class, Node.class, Tasks.class));
+
+    @Path("version")
+    interface Version {}
+
+    @Path("cluster")
+    interface Cluster {
+        @Path("status")
+        void status();
+    }
+
+    @Path("nodes/{node}")
+    interface Node {
+        @Path("status")
+        void status();
+    }
+
+    @Path("nodes/{node}/tasks")
+    interface Tasks {
+        @Path("{upid}/log")
+        void log();
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -25,7 +43,7 @@ class BuiltInRoutesTest {
                 "cluster/{any}",
                 "nodes/n1",
                 "nodes/{n}/status",
-                "nodes/{n}/terminals/sessions/{u}/output",
+                "nodes/{n}/tasks/{u}/log",
                 "cluster/{rest:.{1,9}}"
             })
     void pathsThatReceiveBuiltInRequestsAreFound(String path) {

@@ -21,6 +21,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
+import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
@@ -112,7 +113,7 @@ public final class NodeCommands {
     @Audited
     public void stop(
             CommandSession session,
-            @Descriptor(QuorumGuard.YES)
+            @Descriptor(QuorumWarning.YES)
                     @Parameter(
                             names = {"-y", "--yes"},
                             presentValue = "true",
@@ -132,7 +133,7 @@ public final class NodeCommands {
     @Audited
     public void restart(
             CommandSession session,
-            @Descriptor(QuorumGuard.YES)
+            @Descriptor(QuorumWarning.YES)
                     @Parameter(
                             names = {"-y", "--yes"},
                             presentValue = "true",

@@ -9,6 +9,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.advice.Impact;
@@ -69,7 +70,7 @@ public final class QuorumCommands {
                 ? verb.equals("votes")
                         ? "No quorum device votes for another partition.\n"
                         : "The quorum would not change.\n"
-                : QuorumGuard.lines(impact).stream().collect(Collectors.joining("\n", "", "\n"));
+                : QuorumWarning.lines(impact).stream().collect(Collectors.joining("\n", "", "\n"));
         return ProgramResult.of(impact.dangerous() ? DANGEROUS : ProgramResult.OK, text, impact);
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
 import org.quorate.node.mode.PassiveMode;
+import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.spi.command.Audited;
@@ -58,7 +59,7 @@ public final class RingLifecycleCommands {
     @Audited
     public String stop(
             CommandSession session,
-            @Descriptor(QuorumGuard.YES)
+            @Descriptor(QuorumWarning.YES)
                     @Parameter(
                             names = {"-y", "--yes"},
                             presentValue = "true",

@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.Process;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +20,14 @@ import org.quorate.spi.command.Required;
 import org.quorate.spi.command.SessionVariables;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
-import org.quorate.status.LogRecord;
-import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
 
 /** What the nodes tell each other: the cluster log, and the values of each. */
 @Component(service = StatusCommands.class)
 @GogoCommand(
         scope = "status",
-        function = {"log", "write", "kv", "put", "versions"})
+        function = {"write", "kv", "put"})
 public final class StatusCommands {
-    private static final int MAX_ENTRIES = 10_000;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -45,27 +40,6 @@ public final class StatusCommands {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterLog log;
-
-    /** The newest first. */
-    @Descriptor("Shows the newest entries of the cluster log")
-    public List<LogRecord> log(
-            @Descriptor("maximum number of entries")
-                    @Parameter(
-                            names = {"-n", "--number"},
-                            absentValue = "50")
-                    int number,
-            @Descriptor("show only this user's entries")
-                    @Parameter(
-                            names = {"-u", "--user"},
-                            absentValue = "")
-                    String user)
-            throws CommandFailedException {
-        if (number < 1 || number > MAX_ENTRIES) {
-            throw new CommandFailedException("-n: found " + number + ", must be 1 to " + MAX_ENTRIES);
-        }
-        return Required.service(log, "cluster log")
-                .newest(number, Optional.of(user).filter(name -> !name.isEmpty()));
-    }
 
     /** On all nodes, in the name of who writes it. */
     @Descriptor("Writes a message into the cluster log")
@@ -105,12 +79,6 @@ public final class StatusCommands {
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Returns the nodes in ascending order of ID. */
-    @Descriptor("Shows the version of Quorate that each node is running")
-    public List<NodeRelease> versions() throws CommandFailedException {
-        return NodeRelease.of(status());
     }
 
     private ClusterStatus status() throws CommandFailedException {

@@ -1,7 +1,7 @@
 package org.quorate.shell.guard;
 
-import java.io.OutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,10 +42,12 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         }
 
         @Override
-        public OutputStream output() { return System.out; }
+        public OutputStream output() {
+            return System.out;
+        }
 
-@Override
-public InputStream keyboard() {
+        @Override
+        public InputStream keyboard() {
             return session.getKeyboard();
         }
 

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import org.quorate.access.Invitation;
-import org.quorate.access.MadeCertificate;
-import org.quorate.config.plan.Plan;
 import org.quorate.operations.reply.ReplyText;
 import org.quorate.quorum.QuorumExplanation;
 import org.quorate.quorum.QuorumStatus;
@@ -21,13 +18,7 @@ import org.quorate.ring.RingStatus;
 import org.quorate.shell.guard.PluginCode;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.ResultRenderer;
-import org.quorate.status.LogRecord;
-import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
-import org.quorate.tree.MergeConflicts.Unacknowledged;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeLock;
-import org.quorate.tree.TreeStatus;
 
 /** Renders the shell's own results, and passes others to the {@link ResultRenderer} services. Gogo calls it for everything it prints or pipes. */
 @Component
@@ -67,18 +58,11 @@ public final class ResultConverter implements Converter {
             case ProgramResult program -> program.errors() + program.output();
             case JsonText json -> json.text() + "\n";
             case QuorumStatus status -> QuorumText.votes(status, ZonedDateTime.now());
-            case AddedNode added -> added.text();
             case QuorumExplanation explanation -> ExplanationText.of(explanation);
             case MembershipReport report -> QuorumText.nodes(report);
             case NodeState state -> ResultText.node(state);
             case LinkMatrix matrix -> MatrixText.of(matrix);
             case RingStatus status -> ResultText.ring(status);
-            case Invitation invitation -> ResultText.invitation(invitation);
-            case PlanReport report -> report.text();
-            case Plan plan -> ResultText.plan(plan);
-            case TreeReport report -> ResultText.tree(report);
-            case TreeStatus status -> ResultText.tree(TreeReport.of(status, List.of(), "", false));
-            case TreeEntry entry -> ResultText.entries(List.of(entry));
             case BundleState bundle -> ResultText.bundles(List.of(bundle));
             case TransportState transport -> ResultText.transports(List.of(transport));
             case LoggerLevel logger -> ResultText.loggers(List.of(logger));
@@ -98,12 +82,6 @@ public final class ResultConverter implements Converter {
             case TransportState _ -> ResultText.transports(only(TransportState.class, list));
             case LoggerLevel _ -> ResultText.loggers(only(LoggerLevel.class, list));
             case CommandHelp _ -> ResultText.commands(only(CommandHelp.class, list));
-            case TreeEntry _ -> ResultText.entries(only(TreeEntry.class, list));
-            case Unacknowledged _ -> MergeText.conflicts(only(Unacknowledged.class, list));
-            case TreeLock _ -> StatusText.locks(only(TreeLock.class, list));
-            case MadeCertificate _ -> ResultText.certificates(only(MadeCertificate.class, list));
-            case LogRecord _ -> StatusText.log(only(LogRecord.class, list));
-            case NodeRelease _ -> StatusText.versions(only(NodeRelease.class, list));
             case NodeValues _ -> StatusText.nodes(only(NodeValues.class, list));
             default -> null;
         };

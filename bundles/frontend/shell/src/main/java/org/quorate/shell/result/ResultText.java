@@ -1,23 +1,15 @@
 package org.quorate.shell.result;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.quorate.access.Invitation;
-import org.quorate.access.MadeCertificate;
-import org.quorate.config.plan.Plan;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.command.Table;
-import org.quorate.tree.TreeEntry;
 
 /** Text for everything that has no layout of its own to keep. */
 final class ResultText {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
     private static final double PERCENT = 100.0;
     private static final double NANOS_OF_MILLI = 1e6;
@@ -33,20 +25,6 @@ final class ResultText {
         line(text, "Transport:", status.transport().orElse("none"));
         status.counters().forEach((name, total) -> line(text, name + ":", Long.toString(total)));
         return text.toString();
-    }
-
-    static String plan(Plan plan) {
-        var versions = "version " + Long.toUnsignedString(plan.version()) + " -> version "
-                + Long.toUnsignedString(plan.nextVersion());
-        if (plan.steps().isEmpty()) {
-            return versions + ": nothing changes\n";
-        }
-        var table = new Table("", "When", "Step", "From", "To");
-        int number = 0;
-        for (var step : plan.steps()) {
-            table.row(Integer.toString(++number), step.moment().toString(), step.what(), step.before(), step.after());
-        }
-        return versions + "\n" + table;
     }
 
     static String links(List<LinkRow> links) {
@@ -117,77 +95,12 @@ final class ResultText {
         return table.toString();
     }
 
-    static String invitation(Invitation invitation) {
-        var links = invitation.links().entrySet().stream()
-                .map(link -> "--link" + link.getKey() + " ADDRESS in the network of " + link.getValue())
-                .collect(Collectors.joining(", "));
-        return "Run this on the joining node before " + invitation.expires() + ", with " + links
-                + ".\nDIR is that node's home; omit the option for the packaged service.\n"
-                + "pvecm --home DIR add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
-                + " --token "
-                + invitation.token() + "\n";
-    }
-
-    static String certificates(List<MadeCertificate> certificates) {
-        var text = new StringBuilder();
-        for (var made : certificates) {
-            text.append("created ")
-                    .append(made.path())
-                    .append(", which expires ")
-                    .append(made.expires())
-                    .append("; SHA-256 ")
-                    .append(made.fingerprint())
-                    .append('\n');
-        }
-        return text.toString();
-    }
-
     static String commands(List<CommandHelp> commands) {
         var table = new Table("Command", "Description");
         for (CommandHelp command : commands) {
             table.row(command.command(), command.description());
         }
         return table.toString();
-    }
-
-    static String entries(List<TreeEntry> entries) {
-        var table = new Table("Mode", "Size", "Version", "Changed", "Name");
-        for (TreeEntry entry : entries) {
-            table.row(
-                    mode(entry),
-                    Integer.toString(entry.size()),
-                    Long.toString(entry.version()),
-                    TIME.format(Instant.ofEpochSecond(Integer.toUnsignedLong(entry.mtimeSeconds()))
-                            .atZone(ZoneId.systemDefault())),
-                    entry.name().isEmpty() ? "/" : entry.name());
-        }
-        return table.toString();
-    }
-
-    static String tree(TreeReport status) {
-        var text = new StringBuilder();
-        line(text, "Phase:", status.phase());
-        line(text, "Version:", Long.toString(status.version()));
-        line(text, "Entries:", status.entries() + " of " + status.maxEntries());
-        line(text, "Bytes:", status.bytes() + " of " + status.maxBytes());
-        line(text, "Writable:", writable(status));
-        line(text, "Members:", ids(status.members(), " "));
-        line(text, "Checksum:", status.checksum());
-        if (!status.acknowledgement().isEmpty()) {
-            line(text, "Acknowledged:", "when " + status.acknowledgement());
-        }
-        status.problems().forEach(problem -> line(text, "Problem:", problem.node() + ": " + problem.message()));
-        return text.toString();
-    }
-
-    private static String writable(TreeReport status) {
-        if (status.writable()) {
-            return "yes";
-        }
-        if (!status.quorate()) {
-            return "no, not quorate";
-        }
-        return status.problems().isEmpty() ? "no, see Phase" : "no, see Problem";
     }
 
     static String node(NodeState state) {
@@ -202,19 +115,6 @@ final class ResultText {
                 + "\nmount=" + state.mount().map(Object::toString).orElse("none")
                 + "\nmounted=" + (state.mounted() ? "yes" : "no")
                 + "\n";
-    }
-
-    private static String mode(TreeEntry entry) {
-        char kind = switch (entry.kind()) {
-            case DIRECTORY -> 'd';
-            case FILE -> '-';
-            case LINK -> 'l';
-        };
-        var text = new StringBuilder().append(kind);
-        for (int bit = 8; bit >= 0; bit--) {
-            text.append((entry.mode() >> bit & 1) == 1 ? "xwr".charAt(bit % 3) : '-');
-        }
-        return text.toString();
     }
 
     private static String ids(List<Integer> ids, String separator) {

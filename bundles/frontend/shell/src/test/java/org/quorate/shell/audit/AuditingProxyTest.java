@@ -16,8 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.cmap.KeyMap;
 import org.quorate.shell.command.LogCommands;
-import org.quorate.shell.command.NodelistCommands;
-import org.quorate.shell.command.TreeCommands;
 import org.quorate.shell.corosync.Cmapctl;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
@@ -36,6 +34,18 @@ class AuditingProxyTest {
         @Audited
         public String change(String what) {
             return what + " is changed";
+        }
+
+        /** Fails with an exception. */
+        @Audited
+        public void delnode(String name) throws CommandFailedException {
+            throw new CommandFailedException(name + " does not exist");
+        }
+
+        /** Takes a secret. */
+        @Audited(arguments = 1)
+        public void put(String path, String text) throws CommandFailedException {
+            throw new CommandFailedException("cannot write " + text + " to " + path);
         }
 
         /** Fails with an exit code instead of an exception. */
@@ -80,7 +90,7 @@ class AuditingProxyTest {
 
     @Test
     void failedAttemptsAreRecorded() throws Exception {
-        add("pvecm", new NodelistCommands(), "delnode");
+        add("pvecm", new Commands(), "delnode");
         add("test", new Commands(), "refuse");
         assertThatThrownBy(() -> session.execute("(pvecm:delnode 'n3')")).isInstanceOf(CommandFailedException.class);
         assertThatThrownBy(() -> session.execute("delnode n4")).isInstanceOf(CommandFailedException.class);
@@ -94,7 +104,7 @@ class AuditingProxyTest {
 
     @Test
     void fileContentIsNotRecorded() {
-        add("tree", new TreeCommands(), "put");
+        add("tree", new Commands(), "put");
         assertThatThrownBy(() -> session.execute("tree:put priv/key secret"))
                 .isInstanceOf(CommandFailedException.class);
         assertThat(logged).containsExactly("anna@pve tree:put priv/key ...: failed");

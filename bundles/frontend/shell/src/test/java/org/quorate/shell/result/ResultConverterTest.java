@@ -13,9 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.quorate.config.plan.Moment;
-import org.quorate.config.plan.Plan;
-import org.quorate.config.plan.Step;
 import org.quorate.containment.PluginFaults;
 import org.quorate.ring.LinkQuality;
 import org.quorate.ring.LinkStatus;
@@ -23,13 +20,7 @@ import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.command.ResultRenderer;
-import org.quorate.status.LogRecord;
-import org.quorate.status.NodeRelease;
 import org.quorate.status.NodeValues;
-import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeLock;
-import org.quorate.tree.TreeProblem;
-import org.quorate.tree.TreeStatus;
 
 @Tag("slow")
 class ResultConverterTest {
@@ -74,54 +65,9 @@ class ResultConverterTest {
     }
 
     @Test
-    void anEntryOfTheTreeShowsItsModeAsLsDoes() {
-        var entry = new TreeEntry(7, 0, "a.conf", TreeEntry.Kind.FILE, 12, 41, 0, 0640);
-        assertThat(ResultConverter.text(List.of(entry)))
-                .contains("-rw-r-----  12    41       ")
-                .endsWith("a.conf\n");
-        var root = new TreeEntry(0, 0, "", TreeEntry.Kind.DIRECTORY, 0, 41, 0, 0755);
-        assertThat(ResultConverter.text(root)).contains("drwxr-xr-x").endsWith("/\n");
-    }
-
-    @Test
-    void theLogOfTheClusterCannotSpeakToTheTerminal() {
-        var entry = new LogRecord(1, 0, 6, "hp1", "root@pam", "shell", 17, "a\u001b[2Jb");
-        assertThat(ResultConverter.text(List.of(entry))).endsWith("  hp1   info      root@pam  shell[17]  a?[2Jb\n");
-    }
-
-    @Test
-    void nodesShowTheirValuesAndLocksTheirHolders() {
+    void nodesShowTheirValues() {
         var node = new NodeValues(1, "hp1", true, Optional.of("192.0.2.1"), new TreeMap<>(Map.of("tasklist", 3)));
         assertThat(ResultConverter.text(List.of(node))).endsWith("1   hp1   online  192.0.2.1  tasklist (3)\n");
-        var lock = new TreeLock("file-user_cfg", 2, Duration.ofSeconds(121), true);
-        assertThat(ResultConverter.text(List.of(lock))).endsWith("file-user_cfg  node 2  121 s  expired\n");
-    }
-
-    @Test
-    void versionsDistinguishOldNodesFromOfflineNodes() {
-        var nodes = List.of(
-                new NodeRelease(1, "hp1", true, Optional.of("0.2.0")),
-                new NodeRelease(2, "hp2", true, Optional.empty()),
-                new NodeRelease(3, "hp3", false, Optional.empty()));
-        assertThat(ResultConverter.text(nodes))
-                .contains("hp1   0.2.0", "hp2   not published", "hp3   unknown (offline");
-    }
-
-    @Test
-    void theReplicaSaysWhyItCannotBeWritten() {
-        var status = new TreeStatus(41, 3, 12, 1000, 4096, false, "synced", List.of(1), "abc");
-        assertThat(ResultConverter.text(status)).contains("Entries:          3 of 1000\n", "no, not quorate\n");
-    }
-
-    @Test
-    void aFailedStoreIsShownOnAllNodesAndOnlyItsNodeIsNotWritable() {
-        var status = new TreeStatus(41, 3, 12, 1000, 4096, true, "synced", List.of(1), "abc");
-        var problems = List.of(new TreeProblem(2, "n2", TreeProblem.STORE_FAILED, "the disk is full", true));
-        var line = "Problem:          n2: the disk is full\n";
-        assertThat(ResultConverter.text(TreeReport.of(status, problems, "", true)))
-                .contains("no, see Problem\n", line);
-        assertThat(ResultConverter.text(TreeReport.of(status, problems, "stored by a majority", false)))
-                .contains("Acknowledged:     when stored by a majority\n", "Writable:         yes\n", line);
     }
 
     @Test
@@ -189,20 +135,5 @@ class ResultConverterTest {
     void onlyACountThatIsNotQuorateIsTwo() {
         assertThat(ExitCodes.of(null)).isZero();
         assertThat(ExitCodes.of(LINKS)).isZero();
-    }
-
-    @Test
-    void aPlanIsATableOfItsSteps() {
-        var steps = List.of(
-                new Step(Moment.AT_ONCE, "add link 1", "", "10.1.0.1,5406"),
-                new Step(Moment.TOGETHER, "set token", "3000", "1000"));
-        assertThat(ResultConverter.text(new Plan(4, 5, steps))).isEqualTo("""
-                version 4 -> version 5
-                   When          Step        From  To
-                1  at once       add link 1        10.1.0.1,5406
-                2  all together  set token   3000  1000
-                """);
-        assertThat(ResultConverter.text(new Plan(4, 6, List.of())))
-                .isEqualTo("version 4 -> version 6: nothing changes\n");
     }
 }

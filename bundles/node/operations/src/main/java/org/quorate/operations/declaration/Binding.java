@@ -1,6 +1,5 @@
 package org.quorate.operations.declaration;
 
-import org.quorate.spi.operation.Repeated;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.operation.Repeated;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
@@ -147,12 +147,17 @@ public final class Binding {
         }
     }
 
-private Map<String, List<String>> joined(Map<String, List<String>> given) {
-var repeated = signature.open.map(open -> open.getAnnotation(Repeated.class)).map(names -> List.of(names.value())).orElse(List.of());
-var values = new HashMap<>(given);
-values.replaceAll((name, texts) -> texts.size() > 1 && repeated.contains(name) ? List.of(String.join(",", texts)) : texts);
-return values;
-}
+    private Map<String, List<String>> joined(Map<String, List<String>> given) {
+        var repeated = signature
+                .open
+                .map(open -> open.getAnnotation(Repeated.class))
+                .map(names -> List.of(names.value()))
+                .orElse(List.of());
+        var values = new HashMap<>(given);
+        values.replaceAll((name, texts) ->
+                texts.size() > 1 && repeated.contains(name) ? List.of(String.join(",", texts)) : texts);
+        return values;
+    }
 
     private Map<String, List<String>> completed(Map<String, List<String>> given) {
         var values = new HashMap<>(given);

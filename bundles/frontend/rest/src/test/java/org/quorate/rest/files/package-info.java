@@ -1,4 +1,0 @@
-@NullMarked
-package org.quorate.rest.files;
-
-import org.jspecify.annotations.NullMarked;
