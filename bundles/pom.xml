@@ -19,6 +19,7 @@
     <module>lib/support</module>
     <module>node/cluster</module>
     <module>node/conditions</module>
+    <module>node/host</module>
     <module>node/log-service</module>
     <module>node/corosync-conf-sync</module>
     <module>node/inventory</module>
@@ -67,10 +68,12 @@
     <module>guest/qemu</module>
     <module>guest/lxc</module>
     <module>security/access</module>
+    <module>security/firewall-operations</module>
     <module>security/ldap</module>
     <module>monitoring/link-matrix</module>
     <module>monitoring/events</module>
     <module>monitoring/health</module>
+    <module>monitoring/metric-servers</module>
     <module>monitoring/metrics</module>
     <module>monitoring/timeseries</module>
     <module>monitoring/netcheck</module>

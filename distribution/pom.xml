@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.timeseries.servers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.tools</artifactId>
     </dependency>
     <dependency>
@@ -81,6 +85,10 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.inventory</artifactId>
     </dependency>
     <dependency>
@@ -130,6 +138,10 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.totem</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.firewall.operations</artifactId>
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -23,19 +23,17 @@ class CommandAuditTest {
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:pauses bench:throughput
-            events:timeline feature:list
-            health:doctor
+            feature:list
             pvesr:list pvesr:log pvesr:status
             pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
             bundle:list
-            firewall:compile firewall:status
-            ha:members node:state plugin:list
+            ha:members node:state
             pvecm:apiver pvecm:mtunnel pvecm:netcheck
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node complete:__service log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
             sbd:list sbd:status
-            ring:links ring:matrix ring:status shell:exit shell:help shell:json
+            ring:links ring:status shell:exit shell:help shell:json
             status:kv status:write transport:list
             """.strip().split("\\s+"));
 

@@ -9,31 +9,22 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
-import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.ClusterRing;
-import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.LinkRow;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.Required;
 
 /** The ring and its links. */
 @Component(service = RingCommands.class)
 @GogoCommand(
         scope = "ring",
-        function = {"status", "links", "matrix"})
+        function = {"status", "links"})
 public final class RingCommands {
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterRing ring;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterLinks links;
 
     /** All of it. */
     @Descriptor("Shows the ring: id, phase, members, transport and counters")
@@ -58,11 +49,5 @@ public final class RingCommands {
                     + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log");
         }
         return service;
-    }
-
-    /** Of all nodes that tell. */
-    @Descriptor("Shows the links between all nodes, and the pairs that disagree about a link")
-    public LinkMatrix matrix() throws CommandFailedException {
-        return Required.service(links, "link matrix").matrix();
     }
 }

@@ -1,4 +1,4 @@
-/** The shell command of the event log. */
+/** The route and the command for the timeline. */
 @NullMarked
 package org.quorate.events.command;
 

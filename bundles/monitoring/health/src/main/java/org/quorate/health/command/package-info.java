@@ -1,4 +1,4 @@
-/** The shell command {@code doctor}. */
+/** The route and the command for the findings. */
 @NullMarked
 package org.quorate.health.command;
 

@@ -1,4 +1,4 @@
-/** The {@code plugin} shell commands. */
+/** The routes and commands for plugins. */
 @NullMarked
 package org.quorate.plugins.command;
 

@@ -1,5 +1,0 @@
-/** The routes for the DNS settings, network interfaces and disks of a node. */
-@NullMarked
-package org.quorate.rest.host;
-
-import org.jspecify.annotations.NullMarked;

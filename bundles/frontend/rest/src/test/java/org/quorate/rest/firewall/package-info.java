@@ -1,4 +1,0 @@
-@NullMarked
-package org.quorate.rest.firewall;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of this package. */
-@NullMarked
-package org.quorate.rest.host;
-
-import org.jspecify.annotations.NullMarked;
