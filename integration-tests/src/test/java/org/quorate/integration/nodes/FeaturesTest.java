@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class FeaturesTest {
     private static final String ALL =
-            "access bench drbd events fencing firewall guests ha health history inventory ldap netcheck"
+            "access bench drbd events fencing firewall guests ha health history host inventory ldap netcheck"
                     + " peers plugins replication storage tasks timeseries";
 
     @TempDir

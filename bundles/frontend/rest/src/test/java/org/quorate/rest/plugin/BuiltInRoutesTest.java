@@ -2,6 +2,7 @@ package org.quorate.rest.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,28 +10,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BuiltInRoutesTest {
-    private final BuiltInRoutes routes =
-            new BuiltInRoutes(List.of(Version.class, Cluster.class, Node.class, Tasks.class));
+    private final BuiltInRoutes routes = new BuiltInRoutes(List.of(Version.class, Cluster.class, Node.class));
 
     @Path("version")
-    interface Version {}
+    interface Version {
+        @GET
+        String version();
+    }
 
     @Path("cluster")
     interface Cluster {
+        @GET
+        String index();
+
+        @GET
         @Path("status")
-        void status();
+        String status();
     }
 
     @Path("nodes/{node}")
     interface Node {
-        @Path("status")
-        void status();
-    }
+        @GET
+        String index();
 
-    @Path("nodes/{node}/tasks")
-    interface Tasks {
-        @Path("{upid}/log")
-        void log();
+        @GET
+        @Path("status")
+        String status();
+
+        @GET
+        @Path("tasks/{upid}/log")
+        String log();
     }
 
     @ParameterizedTest

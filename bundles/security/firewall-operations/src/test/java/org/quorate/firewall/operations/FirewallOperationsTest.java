@@ -24,7 +24,7 @@ class FirewallOperationsTest {
 
     private DirectCalls calls(Optional<Firewall> firewall) {
         var demands = returning(Demands.class, firewall);
-        var self = returning(NodeIdentity.class, "n1");
+        var self = new NodeIdentity(1, "n1");
         return new DirectCalls(
                 new ClusterFirewallOperations(tree, demands),
                 new HostFirewallOperations(tree, demands, self),
