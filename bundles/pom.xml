@@ -65,6 +65,7 @@
     <module>storage/replication</module>
     <module>guest/manager</module>
     <module>guest/migration</module>
+    <module>guest/operations</module>
     <module>guest/qemu</module>
     <module>guest/lxc</module>
     <module>security/access</module>

@@ -25,7 +25,7 @@ class CommandAuditTest {
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             feature:list
             pvesr:list pvesr:log pvesr:status
-            pct:config pct:list pct:pending pct:status qm:config qm:list qm:pending qm:status quorate:__call
+            quorate:__call
             bundle:list
             ha:members node:state
             pvecm:apiver pvecm:mtunnel pvecm:netcheck

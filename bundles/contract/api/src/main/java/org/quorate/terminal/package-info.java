@@ -1,6 +1,6 @@
 /** Connects the terminal of a remote user to the shell of a node. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.terminal;
 

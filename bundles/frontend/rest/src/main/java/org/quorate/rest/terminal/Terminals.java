@@ -16,8 +16,8 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.quorate.access.AccessControl;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
-import org.quorate.guest.GuestConsole;
 import org.quorate.rest.response.ApiException;
+import org.quorate.terminal.Consoles;
 import org.quorate.terminal.ShellPrompts;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -85,15 +85,15 @@ public final class Terminals {
     }
 
     /** Opens a console. {@code kind} is {@code VM} or {@code container}. */
-    String openGuest(Caller caller, String kind, long vmid, GuestConsole console, int columns, int rows) {
+    String openGuest(Caller caller, String kind, long vmid, Consoles.Endpoint console, int columns, int rows) {
         var guest = kind + " " + vmid;
         var name = "the console of " + guest;
         var admits = has("VM.Console", "/vms/" + vmid);
         var gone = guest + " has stopped or moved to another node";
         var target = switch (console) {
-            case GuestConsole.Socket(var path) ->
+            case Consoles.Socket(var path) ->
                 new Target(name, gone, admits, Optional.of(path), () -> SerialPort.connect(path));
-            case GuestConsole.Program(var command) ->
+            case Consoles.Program(var command) ->
                 new Target(
                         name,
                         "the console has exited, or " + gone,

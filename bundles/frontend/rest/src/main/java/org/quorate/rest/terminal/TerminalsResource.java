@@ -13,7 +13,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -21,13 +20,15 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
-import org.quorate.rest.guest.GuestServices;
+import org.quorate.node.demand.Demands;
 import org.quorate.rest.request.Unaudited;
 import org.quorate.rest.response.ApiException;
 import org.quorate.rest.terminal.ByteWindow.OffsetException;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.terminal.Consoles;
 
 /** {@code /nodes/NODE/terminals}: shells and guest consoles. Only the user or token that opened a session can use it. */
 @Component(service = TerminalsResource.class)
@@ -44,7 +45,7 @@ public final class TerminalsResource {
     private static final long MAX_OFFSET = (1L << 53) - 1;
 
     private final Terminals terminals;
-    private final GuestServices guests;
+    private final Demands demands;
 
     /** A new session. */
     public record TerminalSession(String id) implements Reply {}
@@ -63,9 +64,9 @@ public final class TerminalsResource {
 
     /** Creates the resource. */
     @Activate
-    public TerminalsResource(@Reference Terminals terminals, @Reference GuestServices guests) {
+    public TerminalsResource(@Reference Terminals terminals, @Reference Demands demands) {
         this.terminals = terminals;
-        this.guests = guests;
+        this.demands = demands;
     }
 
     /** Opens the node's Gogo shell. The caller must also be root-equivalent. */
@@ -107,7 +108,7 @@ public final class TerminalsResource {
             @BeanParam WindowSize size,
             @Context SecurityContext security)
             throws InterruptedException {
-        var console = guests.console(security, "qemu", vmid, serial == null ? List.of() : List.of(serial));
+        var console = consoles().locate(caller(security), "qemu", vmid, Optional.ofNullable(serial));
         return new TerminalSession(terminals.openGuest(caller(security), "VM", vmid, console, size.columns, size.rows));
     }
 
@@ -121,7 +122,7 @@ public final class TerminalsResource {
             @BeanParam WindowSize size,
             @Context SecurityContext security)
             throws InterruptedException {
-        var console = guests.console(security, "lxc", vmid, List.of());
+        var console = consoles().locate(caller(security), "lxc", vmid, Optional.empty());
         return new TerminalSession(
                 terminals.openGuest(caller(security), "container", vmid, console, size.columns, size.rows));
     }
@@ -185,6 +186,10 @@ public final class TerminalsResource {
     @Unaudited
     public void close(@BeanParam SessionPath path, @Context SecurityContext security) {
         terminals.sessions().delete(caller(security), path.id);
+    }
+
+    private Consoles consoles() {
+        return demands.find(Consoles.class).orElseThrow(() -> OperationException.unavailable("guests"));
     }
 
     private Session find(SessionPath path, SecurityContext security) {

@@ -1,4 +1,0 @@
-@NullMarked
-package org.quorate.rest.guest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package org.quorate.guest.operations;
+
+import static org.quorate.guest.operations.GuestOptions.CHANGE;
+import static org.quorate.guest.operations.GuestOptions.CREATE;
+import static org.quorate.guest.operations.GuestOptions.SETTINGS;
+import static org.quorate.guest.operations.GuestOptions.SKIP_LOCK;
+import static org.quorate.guest.operations.GuestOptions.VM;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.quorate.inventory.Inventory;
+import org.quorate.node.NodeIdentity;
+import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Keys;
+import org.quorate.spi.operation.Name;
+import org.quorate.spi.operation.OpenParameters;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationException;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Placeholders;
+import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.UsageExitCode;
+import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
+import org.quorate.tree.ClusterTree;
+
+/** Manages the virtual machines of this node. */
+@Component
+@Placeholders({"TYPE=qemu", "NOUN=vm", "PROGRAM=qm", "KIND=virtual machine"})
+@UsageExitCode(GuestServices.USAGE)
+public final class VmOperations extends GuestOperations implements OperationProvider {
+    /** Creates the operations. */
+    @Activate
+    public VmOperations(
+            @Reference NodeIdentity self,
+            @Reference Inventory inventory,
+            @Reference ClusterTree tree,
+            @Reference GuestServices services) {
+        super(new LocalGuests(GuestType.QEMU, self.name(), inventory, tree, services));
+    }
+
+    @Operation(CREATE_HELP)
+    @Route("POST /nodes/{node}/qemu")
+    @Command(value = "vm add {vmid}", view = "follow")
+    @Command(value = "qm create {vmid}", view = "follow")
+    @Allowed(Allowed.USERS)
+    public String create(Target guest, @Keys({CREATE, SETTINGS, VM}) OpenParameters options)
+            throws InterruptedException {
+        return createGuest(guest, options.values());
+    }
+
+    @Operation(SET_HELP)
+    @Route("PUT /nodes/{node}/qemu/{vmid}/config")
+    @Command(value = "vm|qm set {vmid}", view = "done")
+    @Allowed(Allowed.USERS)
+    public void set(Target guest, @Keys({CHANGE, SKIP_LOCK, SETTINGS, VM}) OpenParameters options)
+            throws InterruptedException {
+        change(guest, options);
+    }
+
+    @Operation("Change the configuration as PUT does, and return a task that logs the changes.")
+    @Route("POST /nodes/{node}/qemu/{vmid}/config")
+    @Allowed(Allowed.USERS)
+    public String setAsTask(
+            Target guest,
+            @Name("background_delay") @Field("accepted for compatibility; has no effect") Optional<Integer> delay,
+            OpenParameters options)
+            throws InterruptedException, IOException {
+        var tasks = services.tasks();
+        var changes = change(guest, options);
+        return tasks.run("qmconfig", guest.vmid().toString(), guest.caller().getName(), changes::forEach);
+    }
+
+    @Operation("Reset a virtual machine, without a shutdown.")
+    @Route("POST /nodes/{node}/qemu/{vmid}/status/reset")
+    @Command(value = "vm|qm reset {vmid}", view = "follow")
+    @Allowed(value = POWER, path = GUEST)
+    public String reset(Target guest, @Keys(SKIP_LOCK) OpenParameters options) throws InterruptedException {
+        return power("reset", guest, options);
+    }
+
+    @Operation("Refuse a query of the guest agent: with status 409 for a stopped guest, otherwise with 501.")
+    @Route("GET /nodes/{node}/qemu/{vmid}/agent/{command}")
+    @Allowed(value = AUDIT, path = GUEST)
+    public void agent(Target guest, @Field("guest agent command") String command) throws InterruptedException {
+        throw guests.get(guest).isRunning()
+                ? unsupported(guest, "the guest agent")
+                : OperationException.conflict("VM " + guest.id() + " is not running");
+    }
+}
