@@ -22,10 +22,6 @@
     </dependency>
     <dependency>
       <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.pve.formats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.api</artifactId>
     </dependency>
     <dependency>
@@ -35,10 +31,6 @@
     <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.quorate</groupId>
-      <artifactId>org.quorate.provisioning</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.ws.rs</groupId>

@@ -23,9 +23,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.tree.ClusterTree;
 import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -374,6 +376,41 @@ class LayeringTest {
                 .resideInAnyPackage("org.quorate.ha..", "org.quorate.spi.ha")
                 .because("only ha-sim runs the HA controllers")
                 .check(new ClassFileImporter().importPath(Path.of("../distribution/tools/target/classes")));
+    }
+
+    /** Both may authenticate users and look up nodes. The shell also has the commands of the ring and the quorum. */
+    @Test
+    void theFrontEndsNameNoFeatureAndEditNoFile() {
+        var frontEnds = noClasses()
+                .that()
+                .resideInAnyPackage("org.quorate.rest..", "org.quorate.shell..", "org.quorate.operations..");
+        var features = Stream.of(
+                        "ha",
+                        "fence",
+                        "guest",
+                        "storage",
+                        "filter",
+                        "firewall",
+                        "history",
+                        "timeseries",
+                        "events",
+                        "netcheck",
+                        "plugin",
+                        "panel",
+                        "tasks",
+                        "provisioning",
+                        "pve")
+                .map(name -> "org.quorate." + name + "..")
+                .toArray(String[]::new);
+        check(frontEnds
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(features).or(type(Accounts.class))));
+        check(frontEnds
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it changes a file; declare an operation in the file's feature",
+                        access -> access.getTargetOwner().isEquivalentTo(ClusterTree.class)
+                                && access.getName().matches("update|put"))));
     }
 
     @Test

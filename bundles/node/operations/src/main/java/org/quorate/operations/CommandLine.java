@@ -121,11 +121,6 @@ public final class CommandLine {
         var values = new TreeMap<String, List<String>>();
         items.forEach(item ->
                 values.computeIfAbsent(item.name, _ -> new ArrayList<>()).add(item.value.orElse("1")));
-        for (var option : syntax.options()) {
-            if (option.label().endsWith(",...")) {
-                values.computeIfPresent(option.name(), (_, parts) -> List.of(String.join(",", parts)));
-            }
-        }
         return values;
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.operations;
 
+import com.google.gson.GsonBuilder;
+import com.google.gson.ToNumberPolicy;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -7,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
 import org.quorate.access.RootCaller;
 import org.quorate.operations.declaration.PathTemplate;
+import org.quorate.operations.reply.ResultJson;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
@@ -32,11 +35,15 @@ public final class DirectCalls {
                 .collect(Collectors.groupingBy(
                         pair -> pair[0], Collectors.mapping(pair -> pair[1], Collectors.toList())));
         var request = new Request(() -> caller, parts[0], PathTemplate.split(parts[1]), given);
-        return routes.call(
+        var result = routes.call(
                 routes.find(request.method(), request.path())
                         .orElseThrow(() -> new IllegalArgumentException("no route for " + route)),
                 request,
                 () -> "direct");
+        return new GsonBuilder()
+                .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
+                .create()
+                .fromJson(ResultJson.STANDARD.tree(result), Object.class);
     }
 
     /** Runs a noun, a verb and their arguments as {@code root@pam}. */

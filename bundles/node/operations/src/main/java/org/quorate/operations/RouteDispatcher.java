@@ -19,7 +19,7 @@ import org.quorate.containment.PluginFaults;
 import org.quorate.input.Excerpt;
 import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.declaration.RouteBinding;
-import org.quorate.operations.reply.Replies;
+import org.quorate.operations.reply.ResultJson;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Subpaths;
@@ -103,7 +103,7 @@ public final class RouteDispatcher {
     }
 
     /**
-     * Handles a request, and returns its result as {@link Replies#plain} does, or the reply of another node.
+     * Handles a request, and returns a result for {@link ResultJson#API}, or the reply of another node.
      *
      * @throws OperationException if the request is refused
      */
@@ -140,17 +140,16 @@ public final class RouteDispatcher {
         var origin = target.provider.origin();
         Supplier<Subpaths> subpaths = () -> subpaths(target.route.path());
         if (origin.builtIn()) {
-            return Replies.plain(target.provider.call(target.route.binding(), request.context(), given, subpaths));
+            return target.provider.call(target.route.binding(), request.context(), given, subpaths);
         }
         try {
             return PluginCalls.call(
-                            origin,
-                            target.route.toString(),
-                            server.pluginTimeout(),
-                            OperationException.class,
-                            () -> Optional.ofNullable(Replies.plain(
-                                    target.provider.call(target.route.binding(), request.context(), given, subpaths))))
-                    .orElse(null);
+                    origin,
+                    target.route.toString(),
+                    server.pluginTimeout(),
+                    OperationException.class,
+                    () -> ResultJson.API.tree(
+                            target.provider.call(target.route.binding(), request.context(), given, subpaths)));
         } catch (PluginFaultException _) {
             throw new OperationException(
                     OperationException.Kind.FAILED, "plugin " + origin.name() + " failed; see the log of this node");

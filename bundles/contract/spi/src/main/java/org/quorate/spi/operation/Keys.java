@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 public @interface Keys {
     /**
      * Returns {@code name LABEL: description} for a key with a value, and {@code name: description} for a flag. An element may have one such
-     * entry on each line. If the label ends with {@code ,...}, a command may repeat the option, and the values are joined with commas.
+     * entry on each line. If the label ends with {@code ,...}, the key may be repeated or be a JSON array, and the values are joined with commas.
      */
     String[] value();
 }

@@ -46,9 +46,6 @@ public interface OperationContext {
     /** Writes a line to the standard error of a command at once. */
     default void warn(String line) {}
 
-    /** Writes a line to the standard output of a command at once, before its result. */
-    default void progress(String line) {}
-
     /** Asks a question at a terminal, and returns whether the answer is yes. Returns true without a terminal. */
     default boolean confirm(String question) {
         return true;

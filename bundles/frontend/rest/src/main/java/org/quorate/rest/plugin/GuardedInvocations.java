@@ -27,7 +27,7 @@ import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
-import org.quorate.operations.reply.Replies;
+import org.quorate.operations.reply.ResultJson;
 import org.quorate.rest.response.ApiException;
 import org.quorate.tree.Author;
 
@@ -149,9 +149,9 @@ public final class GuardedInvocations implements Feature {
                     || response.getEntity() instanceof Collection
                     || response.getEntity() instanceof Map ->
                 Response.fromResponse(response)
-                        .entity(Replies.plain(response.getEntity()))
+                        .entity(ResultJson.API.tree(response.getEntity()))
                         .build();
-            case Record _, Collection<?> _, Map<?, ?> _, Optional<?> _ -> Replies.plain(result);
+            case Record _, Collection<?> _, Map<?, ?> _, Optional<?> _ -> ResultJson.API.tree(result);
             default -> result;
         };
     }

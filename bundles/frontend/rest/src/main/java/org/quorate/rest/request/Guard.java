@@ -8,10 +8,9 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.Map;
 import org.quorate.access.Caller;
 import org.quorate.operations.declaration.Declaration;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 
 /** Stands before one method: lets only those in who may, with parameters that are as they must be. */
 final class Guard implements ContainerRequestFilter {
@@ -36,14 +35,9 @@ final class Guard implements ContainerRequestFilter {
         var given = RequestBody.parameters(request, declaration);
         boolean hasBody = RequestBody.hasParameters(request, declaration);
         given.putAll(path);
-        refuse(declaration.errors(given));
-        if (declaration.open()) {
-            request.setProperty(
-                    OpenParameters.PROPERTY,
-                    OpenParameters.of(declaration.undeclared(given).values()));
-        }
-        if (declaration.upload()) {
-            RequestLimits.allowUpload(request);
+        var errors = declaration.errors(given);
+        if (!errors.isEmpty()) {
+            throw OperationException.invalid(errors);
         }
         byte[] form = hasBody ? RequestBody.form(given) : new byte[0];
         if (isAboutNode(request, path)) {
@@ -70,12 +64,6 @@ final class Guard implements ContainerRequestFilter {
         var caller = callers.identify(request);
         request.setSecurityContext(new Identified(caller));
         declaration.authorize(caller, path);
-    }
-
-    private static void refuse(Map<String, String> errors) {
-        if (!errors.isEmpty()) {
-            throw ApiException.invalid(errors);
-        }
     }
 
     record Identified(Caller caller) implements SecurityContext {

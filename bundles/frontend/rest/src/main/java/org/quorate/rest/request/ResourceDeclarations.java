@@ -6,7 +6,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,11 +29,7 @@ final class ResourceDeclarations {
                 add(parameter, parameter.getType(), parameters);
             }
         }
-        return new Declaration(
-                parameters,
-                Optional.ofNullable(method.getAnnotation(Allowed.class)),
-                method.isAnnotationPresent(Upload.class),
-                List.of(method.getParameterTypes()).contains(OpenParameters.class));
+        return new Declaration(parameters, Optional.ofNullable(method.getAnnotation(Allowed.class)), false, false);
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
-import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 
 /** The terminals of this node, with their owners, limits and timeouts. Thread safe. */
 final class Sessions implements AutoCloseable {
@@ -47,10 +47,10 @@ final class Sessions implements AutoCloseable {
     /** Connects to a target, and returns the ID of the session. The caller's earlier session on the same serial port ends. */
     synchronized String open(Caller caller, Target target) {
         if (closed) {
-            throw ApiException.conflict(STOPPING + "; try again");
+            throw OperationException.conflict(STOPPING + "; try again");
         }
         if (!target.admits().test(caller)) {
-            throw ApiException.forbidden("no access to " + target.name());
+            throw OperationException.forbidden("no access to " + target.name());
         }
         releasePort(caller, target);
         requireRoom(caller);
@@ -63,7 +63,7 @@ final class Sessions implements AutoCloseable {
                     nanoTime,
                     reason -> audit.completed("rest", caller.getName(), "close " + target.name(), reason));
         } catch (IOException e) {
-            throw ApiException.conflict("cannot open " + target.name() + ": " + e.getMessage());
+            throw OperationException.conflict("cannot open " + target.name() + ": " + e.getMessage());
         }
         var id = UUID.randomUUID().toString();
         sessions.put(id, session);
@@ -75,7 +75,7 @@ final class Sessions implements AutoCloseable {
         for (var other : running()) {
             if (target.port().isPresent() && target.port().equals(other.target().port())) {
                 if (!other.belongsTo(caller) && !caller.isRoot()) {
-                    throw ApiException.conflict(target.name() + " is in use by "
+                    throw OperationException.conflict(target.name() + " is in use by "
                             + other.owner().getName() + "; try again when that terminal is closed");
                 }
                 other.end(caller.getName() + " has connected from another terminal");
@@ -90,11 +90,11 @@ final class Sessions implements AutoCloseable {
         var running = running();
         var remedy = "; close one, or wait " + ABANDONED.toMinutes() + " minutes for abandoned ones to expire";
         if (running.stream().filter(session -> session.belongsTo(caller)).count() >= MAX_PER_USER) {
-            throw ApiException.conflict(
+            throw OperationException.conflict(
                     caller.getName() + " already has " + MAX_PER_USER + " terminals on this node" + remedy);
         }
         if (running.size() >= MAX_PER_NODE && !caller.isRoot()) {
-            throw ApiException.conflict("this node already has " + MAX_PER_NODE + " terminals" + remedy);
+            throw OperationException.conflict("this node already has " + MAX_PER_NODE + " terminals" + remedy);
         }
     }
 
@@ -110,10 +110,10 @@ final class Sessions implements AutoCloseable {
     Session find(Caller caller, String id) {
         var session = sessions.get(id);
         if (session == null || !session.belongsTo(caller)) {
-            throw ApiException.notFound("terminal '" + id + "'");
+            throw OperationException.notFound("terminal '" + id + "'");
         }
         if (!revalidate(session)) {
-            throw ApiException.forbidden(
+            throw OperationException.forbidden(
                     "no longer any access to " + session.target().name());
         }
         return session;

@@ -17,6 +17,7 @@ import org.quorate.access.AccessControl;
 import org.quorate.access.AuditLog;
 import org.quorate.access.Caller;
 import org.quorate.rest.response.ApiException;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.terminal.Consoles;
 import org.quorate.terminal.ShellPrompts;
 import org.quorate.threads.DelayedTask;
@@ -62,7 +63,7 @@ public final class Terminals {
 
     String openShell(Caller caller, String node, int columns, int rows) {
         if (!caller.isRootEquivalent()) {
-            throw ApiException.forbidden("Permissions.Modify on /, because the shell can run any program");
+            throw OperationException.forbidden("Permissions.Modify on /, because the shell can run any program");
         }
         var name = "the Quorate shell";
         requireEnabled(settings.shell(), name, "shell");

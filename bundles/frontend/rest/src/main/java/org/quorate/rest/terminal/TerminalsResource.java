@@ -22,7 +22,6 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsResource;
 import org.quorate.access.Caller;
 import org.quorate.node.demand.Demands;
 import org.quorate.rest.request.Unaudited;
-import org.quorate.rest.response.ApiException;
 import org.quorate.rest.terminal.ByteWindow.OffsetException;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Reply;
@@ -148,7 +147,7 @@ public final class TerminalsResource {
                     offset + chunk.bytes().length,
                     session.endReason().filter(_ -> chunk.last()));
         } catch (OffsetException e) {
-            throw ApiException.invalid("offset", String.valueOf(e.getMessage()));
+            throw OperationException.invalid("offset", String.valueOf(e.getMessage()));
         }
     }
 
@@ -166,7 +165,7 @@ public final class TerminalsResource {
         try {
             return new TerminalInput(findOpen(path, security).write(offset, decode(data), INPUT_WAIT));
         } catch (OffsetException e) {
-            throw ApiException.invalid("offset", String.valueOf(e.getMessage()));
+            throw OperationException.invalid("offset", String.valueOf(e.getMessage()));
         }
     }
 
@@ -200,7 +199,7 @@ public final class TerminalsResource {
         var session = find(path, security);
         var reason = session.endReason();
         if (reason.isPresent()) {
-            throw ApiException.conflict("the terminal is closed: " + reason.get());
+            throw OperationException.conflict("the terminal is closed: " + reason.get());
         }
         return session;
     }
@@ -209,7 +208,7 @@ public final class TerminalsResource {
         try {
             return Base64.getDecoder().decode(data);
         } catch (IllegalArgumentException _) {
-            throw ApiException.invalid("data", "must be base64");
+            throw OperationException.invalid("data", "must be base64");
         }
     }
 

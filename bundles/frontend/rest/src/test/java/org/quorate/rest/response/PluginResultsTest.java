@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.quorate.operations.reply.Replies;
 import org.quorate.operations.reply.ReplySchema;
+import org.quorate.operations.reply.ResultJson;
 import org.quorate.ring.RingId;
 
 class PluginResultsTest {
@@ -18,16 +17,16 @@ class PluginResultsTest {
     @Test
     void recordsBecomeMapsUnlessTheyDeclareTheirText() {
         var rack = new Rack(4, Optional.empty(), List.of(new Rack(1, Optional.of("a"), List.of())));
-        assertThat(Replies.plain(rack))
-                .isEqualTo(Map.of("units", 4, "inner", List.of(Map.of("units", 1, "label", "a", "inner", List.of()))));
-        assertThat(Replies.plain(List.of(new RingId(1, 16)))).isEqualTo(List.of("1.10"));
+        assertThat(ResultJson.API.text(rack))
+                .isEqualTo("{\"units\":4,\"inner\":[{\"units\":1,\"label\":\"a\",\"inner\":[]}]}");
+        assertThat(ResultJson.API.text(List.of(new RingId(1, 16)))).isEqualTo("[\"1.10\"]");
     }
 
     @Test
     void aResultThatContainsItselfIsRefused() {
         var inner = new ArrayList<Rack>();
         inner.add(new Rack(1, Optional.empty(), inner));
-        assertThatThrownBy(() -> Replies.plain(inner)).hasMessageContaining("contains itself");
+        assertThatThrownBy(() -> ResultJson.API.tree(inner)).hasMessageContaining("contains itself");
     }
 
     @Test

@@ -64,12 +64,6 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         }
 
         @Override
-        public void progress(String line) {
-            session.getConsole().println(line);
-            session.getConsole().flush();
-        }
-
-        @Override
         public boolean confirm(String question) {
             return !(session.get(Operator.VARIABLE) instanceof Operator operator) || operator.confirm(question);
         }

@@ -12,11 +12,11 @@ import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OpenParameters;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
-import org.quorate.spi.operation.Repeated;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.tree.ClusterTree;
@@ -54,23 +54,19 @@ public final class OptionOperations implements OperationProvider {
     @Route("PUT /cluster/options")
     @Command("cluster options set {KEY=VALUE...}")
     @Allowed("Sys.Modify")
-    public void change(
-            OperationContext context,
-            @Repeated({
-                        "crs",
-                        "ha",
-                        "migration",
-                        "next-id",
-                        "notify",
-                        "registered-tags",
-                        "replication",
-                        "tag-style",
-                        "u2f",
-                        "user-tag-access",
-                        "webauthn"
-                    })
-                    OpenParameters options,
-            UpdateParameters update)
+    public void change(OperationContext context, @Keys("""
+                    crs PROPERTY,...: the scheduler of HA
+                    ha PROPERTY,...: HA settings, such as shutdown_policy=migrate
+                    migration PROPERTY,...: the type and network of migrations
+                    next-id PROPERTY,...: the lower and upper bound of new guest IDs
+                    notify PROPERTY,...: notification settings of Proxmox VE
+                    registered-tags TAG,...: tags that need a privilege
+                    replication PROPERTY,...: the type and network of replication
+                    tag-style PROPERTY,...: the appearance of tags
+                    u2f PROPERTY,...: U2F settings of Proxmox VE
+                    user-tag-access PROPERTY,...: which tags users may set
+                    webauthn PROPERTY,...: WebAuthn settings of Proxmox VE
+                    """) OpenParameters options, UpdateParameters update)
             throws InterruptedException {
         var change = OptionChange.of(options.values(), files().read(DatacenterConfig.FILE));
         files().update(

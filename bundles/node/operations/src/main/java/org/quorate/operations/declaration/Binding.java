@@ -16,7 +16,6 @@ import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.ReadOnly;
-import org.quorate.spi.operation.Repeated;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
@@ -148,11 +147,10 @@ public final class Binding {
     }
 
     private Map<String, List<String>> joined(Map<String, List<String>> given) {
-        var repeated = signature
-                .open
-                .map(open -> open.getAnnotation(Repeated.class))
-                .map(names -> List.of(names.value()))
-                .orElse(List.of());
+        var repeated = keys().stream()
+                .filter(key -> key.contains(",...: "))
+                .map(key -> key.split(" ", 2)[0])
+                .toList();
         var values = new HashMap<>(given);
         values.replaceAll((name, texts) ->
                 texts.size() > 1 && repeated.contains(name) ? List.of(String.join(",", texts)) : texts);

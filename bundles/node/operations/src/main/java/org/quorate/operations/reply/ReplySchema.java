@@ -2,6 +2,7 @@ package org.quorate.operations.reply;
 
 import jakarta.json.JsonObject;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.spi.operation.Inline;
+import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Numeric;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.StandardJson;
@@ -111,7 +113,7 @@ public final class ReplySchema {
         }
         if (type instanceof Class<?> record
                 && !SIMPLE.containsKey(record)
-                && Replies.isObject(record)
+                && ResultJson.isObject(record)
                 && !enclosing.contains(record)) {
             return ofPluginRecord(record, enclosing);
         }
@@ -145,9 +147,9 @@ public final class ReplySchema {
                 var type = optional ? argument(component.getGenericType(), 0) : component.getGenericType();
                 var inline = component.getAnnotation(Inline.class);
                 if (inline == null) {
-                    properties.put(ReplyFields.name(component), of(type));
+                    properties.put(name(component), of(type));
                     if (alwaysPresent && !optional) {
-                        required.add(ReplyFields.name(component));
+                        required.add(name(component));
                     }
                 } else if (type instanceof Class<?> nested) {
                     add(nested, alwaysPresent && !optional);
@@ -158,6 +160,11 @@ public final class ReplySchema {
                 }
             }
             return this;
+        }
+
+        private static String name(RecordComponent component) {
+            var name = component.getAnnotation(JsonName.class);
+            return name == null ? component.getName() : name.value();
         }
 
         private static Type argument(Type generic, int index) {

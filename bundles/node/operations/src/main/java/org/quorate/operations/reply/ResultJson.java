@@ -74,7 +74,11 @@ public final class ResultJson {
 
     /** Converts a value, so that no code of a plugin runs when it is written later. */
     public JsonElement tree(@Nullable Object value) {
-        return gson().toJsonTree(value);
+        try {
+            return gson().toJsonTree(value);
+        } catch (StackOverflowError _) {
+            throw new IllegalArgumentException("the result is nested too deeply, or contains itself");
+        }
     }
 
     private Gson gson() {

@@ -145,7 +145,7 @@ public final class RolloutOperations implements OperationProvider {
             result.work.run(
                     required(plugins, "plugins"),
                     context.caller().getName(),
-                    line -> context.progress(Table.printable(line)));
+                    line -> context.console().println(Table.printable(line)));
         } catch (PluginException e) {
             throw new CommandFailedException(Table.printable(String.valueOf(e.getMessage())));
         }
