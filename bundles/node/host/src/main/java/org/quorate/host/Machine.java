@@ -49,7 +49,6 @@ public final class Machine {
     }
 
     Status status() throws IOException {
-        var version = FrameworkUtil.getBundle(Machine.class).getVersion();
         var root = new File("/");
         var memory = fields(read("meminfo"));
         long swap = bytes(memory, "SwapTotal");
@@ -66,7 +65,7 @@ public final class Machine {
                 new Space(swap, freeSwap, freeSwap, freeSwap, swap - freeSwap),
                 new Space(disk, freeDisk, usableDisk, usableDisk, disk - freeDisk),
                 system.getName() + " " + system.getVersion(),
-                "quorate/" + version.getMajor() + "." + version.getMinor() + "." + version.getMicro());
+                "quorate/" + release());
     }
 
     /** Caches that the kernel can reclaim do not count as used. */
