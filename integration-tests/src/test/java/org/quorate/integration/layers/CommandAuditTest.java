@@ -24,7 +24,6 @@ class CommandAuditTest {
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             feature:list
-            pvesr:list pvesr:log pvesr:status
             quorate:__call
             bundle:list
             ha:members node:state

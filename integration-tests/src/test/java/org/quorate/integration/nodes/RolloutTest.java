@@ -71,7 +71,7 @@ class RolloutTest {
     @Tag("extended")
     void aStandaloneNodeInstallsRollsBackAndRefuses() throws Exception {
         try (var node = LocalNode.start(directory, "alone")) {
-            Await.until("the service runs", () -> !node.shell("plugin:list").contains("not available"));
+            Await.until("the service runs", () -> !node.shell("plugin:list").contains("not running"));
             assertThat(node.shell("plugin:install " + agent("1.0.0", "none"))).contains("is active on 1 node");
             var second = agent("2.0.0", "none");
             assertThat(node.shell("plugin:install " + second + " --sha256 " + "0".repeat(64)))
