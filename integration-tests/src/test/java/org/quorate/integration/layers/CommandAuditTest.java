@@ -24,7 +24,7 @@ class CommandAuditTest {
     private static final Set<String> EXEMPT = Set.of("""
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             feature:list
-            quorate:__call
+            quorate:__call quorate:__request quorate:__run
             bundle:list
             ha:members node:state
             pvecm:apiver pvecm:mtunnel pvecm:netcheck

@@ -31,7 +31,7 @@ class FeaturesTest {
             assertThat(Program.ofDistribution()
                             .run("pvesh", "--home", cluster.home(1).toString(), "get", "/nodes")
                             .output())
-                    .contains("runs without the REST API");
+                    .contains("quorate feature enable inventory");
 
             aNodeWithoutHaCannotLeaveWhileHaHasServices(cluster);
             aChangeSurvivesARestart(cluster);

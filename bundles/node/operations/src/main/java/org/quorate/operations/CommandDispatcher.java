@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -71,6 +72,12 @@ public final class CommandDispatcher {
     /** Runs a command, and returns its result. */
     public @Nullable Object run(OperationContext context, String name, List<String> arguments)
             throws CommandFailedException, InterruptedException {
+        return run(context, name, arguments, OptionalInt.empty());
+    }
+
+    /** Runs a command for a program whose exit code for invalid arguments may differ from that of the shell. */
+    public @Nullable Object run(OperationContext context, String name, List<String> arguments, OptionalInt usageCode)
+            throws CommandFailedException, InterruptedException {
         var target = select(name, arguments);
         var syntax = target.command.syntax();
         var binding = target.command.binding();
@@ -98,7 +105,7 @@ public final class CommandDispatcher {
                     && !usage.isEmpty()
                     && line.hasOptionValues(e.errors().keySet());
             int exitCode = e.kind() == OperationException.Kind.INVALID
-                    ? usageExitCode(target, optionValues)
+                    ? usageCode.orElse(usageExitCode(target, optionValues))
                     : CommandResult.FAILED;
             throw e.getCause() instanceof CommandFailedException own
                     ? own

@@ -24,6 +24,11 @@ public record Request(
             return Optional.empty();
         }
 
+        /** Returns the user who acts in the name of the caller, for the audit log. */
+        default Optional<String> sender() {
+            return Optional.empty();
+        }
+
         /** Returns whether each read is audited like a change. */
         default boolean logsReads() {
             return false;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.quorate.containment.PluginFaults;
 import org.quorate.input.Excerpt;
 import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.declaration.RouteBinding;
+import org.quorate.operations.reply.OpenApi;
 import org.quorate.operations.reply.ResultJson;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.OperationException;
@@ -39,6 +41,7 @@ public final class RouteDispatcher {
     private final AuditTrail audit;
     private volatile RouteTable table = new RouteTable(List.of(), List.of());
     private volatile Supplier<Set<String>> serverPaths = Set::of;
+    private volatile Consumer<OpenApi> serverRoutes = _ -> {};
 
     /** Creates the dispatcher. */
     @Activate
@@ -50,6 +53,19 @@ public final class RouteDispatcher {
     /** Sets the paths that the server handles itself, so that index routes list them. */
     public void serverPaths(Supplier<Set<String>> paths) {
         serverPaths = paths;
+    }
+
+    /** Sets the code that describes the server's own routes. */
+    public void serverRoutes(Consumer<OpenApi> description) {
+        serverRoutes = description;
+    }
+
+    /** Returns the OpenAPI document of the operations and of the server's own routes. */
+    public Map<String, Object> document() {
+        var document = new OpenApi();
+        targets().forEach(target -> document.add(target.route()));
+        serverRoutes.accept(document);
+        return document.content();
     }
 
     /** Returns all routes, in the order in which they are matched. */
@@ -183,7 +199,13 @@ public final class RouteDispatcher {
                         + (binding.isRecorded(name, status == OK) ? quoted(String.join(",", values)) : "***"));
             }
         });
-        audit.completed(server.program(), user, action, status + Table.printable(details.toString()));
+        audit.completed(
+                server.program(),
+                user,
+                action,
+                status
+                        + Table.printable(
+                                server.sender().map(name -> " by " + name).orElse("") + details));
     }
 
     /** Quotes a value that could be mistaken for further parameters. */

@@ -18,7 +18,8 @@ import org.quorate.launcher.StartException;
  */
 final class Arguments {
     private static final Pattern OPTION = Pattern.compile("--?([A-Za-z][\\w.-]*)(?:=(.*))?", Pattern.DOTALL);
-    private static final Set<String> FLAGS = Set.of("help", "h", "verbose", "v", "noborder", "noheader", "quiet");
+    private static final Set<String> FLAGS =
+            Set.of("help", "h", "verbose", "v", "noborder", "noheader", "quiet", "json");
 
     private final String program;
     private final List<String> words = new ArrayList<>();

@@ -11,10 +11,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Builds the picocli models from which help, man pages and completion are generated. */
 final class Help {
-    static final String COMMON =
-            "Acts as root@pam for anyone who may use the node's shell socket; the node must run with --rest."
-                    + " Options are the API's parameters. Give --password without a value: it is prompted for, or read from standard input."
-                    + " The exit code is 0 on success, 1 on failure, and 2 for invalid arguments.";
+    static final String COMMON = "Acts as root@pam for anyone who may use the node's shell socket."
+            + " Options are the API's parameters. Give --password without a value: it is prompted for, or read from standard input."
+            + " The exit code is 0 on success, 1 on failure, and 2 for invalid arguments.";
 
     private Help() {}
 
@@ -48,6 +47,7 @@ final class Help {
                 .completionCandidates(Output.FORMATS)
                 .description("text (default), json, json-pretty or yaml.")
                 .build());
+        addOption(spec, "json", "", "The same as --output-format json.");
         addOption(spec, "noborder", "", "Print tables without borders.");
         addOption(spec, "noheader", "", "Print tables without the header.");
         addOption(spec, "quiet", "", "Do not print the result.");

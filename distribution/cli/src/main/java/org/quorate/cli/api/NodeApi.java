@@ -1,78 +1,100 @@
 package org.quorate.cli.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import jakarta.json.Json;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import java.io.IOException;
+import jakarta.json.JsonValue;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.StringReader;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLHandshakeException;
-import org.quorate.access.PinnedServer;
 import org.quorate.cli.client.CommandClient;
+import org.quorate.cli.options.HomeOption;
 import org.quorate.launcher.StartException;
 
-/** Calls the REST API of the node in a home directory. Address, fingerprint and credential come from the node's shell socket. */
-final class NodeApi implements Api {
-    /** For a server that is starting or changing its certificate. */
+/** Calls the operations of a node over its shell socket, and waits for a node that is starting. Other requests go to {@link HttpsApi}. */
+record NodeApi(String program, Path home) implements Api {
+    /** For a node that is starting, or a server that is changing its certificate. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
-    private static final int OK = 200;
-    private static final int REDIRECTED = 300;
-    private static final int BAD_REQUEST = 400;
-    private static final int NOT_FOUND = 404;
-    private static final int UNAVAILABLE = 503;
+    private static final String NO_COMMAND = "the node is starting or has not been restarted since an upgrade";
 
-    private final String program;
-    private final Path home;
-
-    /** The API has not received the request, so it is safe to send it again. */
-    private static final class NotReadyException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        NotReadyException(String reason) {
-            super(reason);
-        }
+    private interface Attempt {
+        JsonObject run(boolean retry) throws StartException, NotReadyException, InterruptedException;
     }
 
-    private record Access(String address, String fingerprint, String credential) {}
-
-    NodeApi(String program, Path home) {
-        this.program = program;
-        this.home = home;
+    /** Addresses the node that {@code --home} or the environment names. */
+    static NodeApi of(String program, Arguments arguments) throws StartException {
+        return new NodeApi(
+                program,
+                HomeOption.resolve(program, arguments.take("home").map(Path::of).orElse(null)));
     }
 
     @Override
     public JsonObject send(Verb verb, List<String> path, Map<String, String> parameters) throws StartException {
+        return whenReady(retry -> {
+            var reply = ask(
+                            "quorate:__request",
+                            Map.of("method", verb.method(), "path", path, "parameters", parameters))
+                    .orElse(JsonValue.EMPTY_JSON_OBJECT);
+            return reply.containsKey("status")
+                    ? Api.checked(
+                            program,
+                            verb.method() + " /" + String.join("/", path),
+                            reply.getInt("status"),
+                            reply.getJsonObject("body"))
+                    : new HttpsApi(program, home, reply.getString("https", NO_COMMAND))
+                            .send(verb, path, parameters, retry);
+        });
+    }
+
+    /** Runs a declared command, and returns an object with {@code data} and {@code warnings}. */
+    JsonObject run(String command, List<String> arguments, String input) throws StartException {
+        return whenReady(_ -> ask("quorate:__run", Map.of("command", command, "arguments", arguments, "input", input))
+                .orElseThrow(() -> new NotReadyException(NO_COMMAND)));
+    }
+
+    /** Returns the reply; empty if the node lacks the command, as releases before 0.3.0 do. */
+    private Optional<JsonObject> ask(String command, Map<String, ?> call) throws StartException, NotReadyException {
+        var input = new ByteArrayInputStream(
+                Json.createObjectBuilder(call).build().toString().getBytes(UTF_8));
+        var output = new ByteArrayOutputStream();
+        var errors = new ByteArrayOutputStream();
+        int exitCode = CommandClient.run(home, command, input, output, errors);
+        if (exitCode != 0) {
+            var message = errors.toString(UTF_8);
+            if (message.startsWith("command not found")) {
+                return Optional.empty();
+            }
+            throw new StartException(exitCode, message.lines().toList());
+        }
+        try (var reader = Json.createReader(
+                new StringReader(output.toString(UTF_8).lines().toList().getLast()))) {
+            var reply = reader.readObject();
+            if (reply.containsKey("retry")) {
+                throw new NotReadyException(reply.getString("retry"));
+            }
+            return Optional.of(reply);
+        }
+    }
+
+    private JsonObject whenReady(Attempt attempt) throws StartException {
         try {
             long begun = System.nanoTime();
             for (boolean retry = false; ; retry = true) {
                 try {
-                    if (retry && verb != Verb.GET) { // each credential for writing is audited, so wait with a read
-                        exchange(access(false), Verb.GET, List.of("version"), Map.of());
-                    }
-                    return exchange(access(verb != Verb.GET), verb, path, parameters);
+                    return attempt.run(retry);
                 } catch (NotReadyException e) {
                     if (System.nanoTime() - begun > START_TIMEOUT.toNanos()) {
-                        throw notReady(String.valueOf(e.getMessage()));
+                        throw StartException.environment(
+                                program + ": the API is not ready after " + START_TIMEOUT.toSeconds() + " s ("
+                                        + e.getMessage() + "); see 'quorate doctor' and the node's log");
                     }
                     Thread.sleep(RETRY_DELAY);
                 }
@@ -81,122 +103,5 @@ final class NodeApi implements Api {
             Thread.currentThread().interrupt();
             throw StartException.environment(program + ": interrupted");
         }
-    }
-
-    private StartException notReady(String reason) {
-        return StartException.environment(program + ": the REST API is not ready after " + START_TIMEOUT.toSeconds()
-                + " s (" + reason + "); see 'quorate doctor' and the node's log");
-    }
-
-    private Access access(boolean modifies) throws StartException, NotReadyException {
-        var answer = CommandClient.ask(home, modifies ? "rest:writeaccess" : "rest:readaccess");
-        var lines = answer.output().lines().toList();
-        if (answer.errors().contains("--rest")) {
-            throw StartException.environment(program + ": " + answer.errors().strip());
-        }
-        if (answer.errors().startsWith("command not found") && answer.errors().contains("feature:list")) {
-            throw StartException.environment(
-                    program
-                            + ": this node runs without the REST API; use another node, or restart it with '--rest 8006' (Debian package: QUORATE_REST in /etc/default/quorate)");
-        }
-        if (answer.exitCode() != 0 || lines.size() != 3) {
-            throw new NotReadyException("the node is starting or runs Quorate 0.1.0: "
-                    + answer.errors().strip());
-        }
-        if (lines.get(1).equals("-")) {
-            throw new NotReadyException("the node has no certificate, and needs quorum to create one");
-        }
-        var listen = lines.getFirst();
-        var port = listen.substring(listen.lastIndexOf(':') + 1);
-        if (Integer.parseInt(port) == 0) {
-            var chosen = CommandClient.ask(home, "rest:port");
-            if (chosen.exitCode() != 0) {
-                throw new NotReadyException("it has no port yet");
-            }
-            port = chosen.output().strip();
-        }
-        return new Access(host(listen) + ":" + port, lines.get(1), lines.get(2));
-    }
-
-    /** Returns the host at which this machine reaches a server that was started with {@code --rest listen}. */
-    static String host(String listen) {
-        var host = listen.substring(0, Math.max(0, listen.lastIndexOf(':')));
-        try {
-            if (host.isEmpty() || InetAddress.ofLiteral(host).isAnyLocalAddress()) {
-                return host.contains(":") ? "[::1]" : "127.0.0.1";
-            }
-        } catch (IllegalArgumentException _) {
-            return host; // a name
-        }
-        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    }
-
-    private JsonObject exchange(Access access, Verb verb, List<String> path, Map<String, String> parameters)
-            throws StartException, NotReadyException, InterruptedException {
-        var form = parameters.entrySet().stream()
-                .map(parameter -> encode(parameter.getKey()) + "=" + encode(parameter.getValue()))
-                .collect(joining("&"));
-        var request = HttpRequest.newBuilder(URI.create("https://" + access.address() + "/api2/json/"
-                        + path.stream().map(NodeApi::encode).collect(joining("/"))
-                        + (verb.hasBody() || form.isEmpty() ? "" : "?" + form)))
-                .timeout(RESPONSE_TIMEOUT)
-                .header("Authorization", access.credential())
-                .method(verb.method(), verb.hasBody() ? BodyPublishers.ofString(form) : BodyPublishers.noBody());
-        if (verb.hasBody()) {
-            request.header("Content-Type", "application/x-www-form-urlencoded");
-        }
-        try (var client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .sslContext(new PinnedServer(Optional.of(access.fingerprint())).context())
-                .build()) {
-            var response = client.send(request.build(), BodyHandlers.ofInputStream());
-            try (var body = response.body()) {
-                if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/event-stream")) {
-                    throw StartException.usage(
-                            program + ": /" + String.join("/", path) + " is an event stream; use 'quorate timeline'");
-                }
-                return result(
-                        verb.method() + " /" + String.join("/", path),
-                        response.statusCode(),
-                        new String(body.readAllBytes(), UTF_8));
-            }
-        } catch (ConnectException _) {
-            throw new NotReadyException("nothing listens at " + access.address()
-                    + "; after 'systemctl stop pveproxy' or rest:stop, start the API again");
-        } catch (SSLHandshakeException e) {
-            throw new NotReadyException(access.address() + ": " + e.getMessage());
-        } catch (IOException | GeneralSecurityException e) {
-            throw StartException.environment(program + ": no response from " + access.address() + " (" + e.getMessage()
-                    + ")" + (verb == Verb.GET ? "; try again" : "; check whether the change was made"));
-        }
-    }
-
-    private JsonObject result(String request, int status, String text) throws StartException, NotReadyException {
-        JsonObject body;
-        try (var reader = Json.createReader(new StringReader(text))) {
-            body = reader.readObject();
-        } catch (JsonException _) {
-            if (status == NOT_FOUND || status == UNAVAILABLE) {
-                throw new NotReadyException("the server has no routes yet");
-            }
-            throw StartException.environment(
-                    program + ": the response with status " + status + " is not a JSON object");
-        }
-        if (status >= OK && status < REDIRECTED) {
-            return body;
-        }
-        var lines = new ArrayList<String>();
-        lines.add(program + ": " + request + ": "
-                + body.getString("message", "the request failed").strip() + " (" + status + ")");
-        if (body.get("errors") instanceof JsonObject errors) {
-            errors.forEach((name, problem) -> lines.add("--" + name + ": " + TextTable.cell(problem)));
-        }
-        throw new StartException(
-                status == BAD_REQUEST ? StartException.CONFIGURATION : StartException.ENVIRONMENT, lines);
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
     }
 }

@@ -15,7 +15,11 @@ record Output(PrintStream out, String format, TextTable table, boolean quiet) {
 
     /** Takes the output options from the arguments. */
     static Output of(Arguments arguments, PrintStream out) throws StartException {
-        var format = arguments.take("output-format").orElse("text");
+        boolean json = arguments.takeFlag("json");
+        var format = arguments.take("output-format").orElse(json ? "json" : "text");
+        if (json && !format.startsWith("json")) {
+            throw arguments.error("--json contradicts --output-format " + format + "; give only one of them");
+        }
         if (!FORMATS.contains(format)) {
             throw arguments.error(
                     "--output-format: found " + format + ", must be one of " + String.join(", ", FORMATS));

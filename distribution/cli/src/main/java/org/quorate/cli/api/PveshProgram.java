@@ -39,7 +39,12 @@ public final class PveshProgram {
         Help.addOption(usage, "verbose", "", "Describe every parameter.");
         Help.addOption(usage, "command", "COMMAND", "Show only get, create, set or delete.");
         commands.put("usage", usage);
-        return new CommandGroup(NAME, "Call the REST API of the local node.", Help.COMMON, commands);
+        return new CommandGroup(
+                NAME,
+                "Call the REST API of the local node.",
+                Help.COMMON
+                        + " The node needs --rest only for requests to other nodes, for login, and for the REST resources of plugins.",
+                commands);
     }
 
     private static CommandSpec command(String summary, boolean needsPath) {

@@ -2,12 +2,10 @@ package org.quorate.cli.api;
 
 import jakarta.json.JsonValue;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.cli.options.HomeOption;
 import org.quorate.launcher.StartException;
 
 /** What {@code pvesh} and {@code pveum} share: the connection, the conversion of options to parameters, and the output. */
@@ -17,9 +15,7 @@ record Session(Api api, Arguments arguments, Output output, Passwords passwords)
 
     /** Connects to the node that {@code --home} or the environment names. */
     static Session open(String program, Arguments arguments) throws StartException {
-        var home =
-                HomeOption.resolve(program, arguments.take("home").map(Path::of).orElse(null));
-        return of(new NodeApi(program, home), arguments, System.out, new Passwords.Interactive());
+        return of(NodeApi.of(program, arguments), arguments, System.out, new Passwords.Interactive());
     }
 
     static Session of(Api api, Arguments arguments, PrintStream out, Passwords passwords) throws StartException {

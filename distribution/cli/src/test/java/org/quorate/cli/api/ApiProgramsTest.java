@@ -153,7 +153,7 @@ class ApiProgramsTest {
     @ParameterizedTest
     @CsvSource({"8006, 127.0.0.1", "0.0.0.0:1, 127.0.0.1", "[::]:1, [::1]", "fd00::1:1, [fd00::1]", "n1:1, n1"})
     void theClientConnectsWhereTheServerListens(String listen, String host) {
-        assertThat(NodeApi.host(listen)).isEqualTo(host);
+        assertThat(HttpsApi.host(listen)).isEqualTo(host);
     }
 
     @Test

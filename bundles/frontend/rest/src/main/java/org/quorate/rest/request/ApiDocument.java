@@ -18,7 +18,6 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.operations.RouteDispatcher;
 import org.quorate.operations.declaration.Declaration;
-import org.quorate.operations.reply.OpenApi;
 import org.quorate.operations.reply.ReplySchema;
 import org.quorate.rest.response.UnwrappedBody;
 
@@ -35,11 +34,14 @@ public final class ApiDocument {
     public ApiDocument(@Reference RouteDispatcher routes) {
         this.routes = routes;
         routes.serverPaths(() -> resources.stream().map(Resource::path).collect(Collectors.toSet()));
+        routes.serverRoutes(document -> resources.forEach(resource ->
+                document.add(resource.verb, resource.path, resource.declaration, "", success(resource.method))));
     }
 
     @Deactivate
     void close() {
         routes.serverPaths(Set::of);
+        routes.serverRoutes(_ -> {});
     }
 
     /** Clears the resources before all are added again. */
@@ -75,10 +77,6 @@ public final class ApiDocument {
 
     /** Returns the current document. */
     public Map<String, Object> content() {
-        var document = new OpenApi();
-        routes.targets().forEach(target -> document.add(target.route()));
-        resources.forEach(resource ->
-                document.add(resource.verb, resource.path, resource.declaration, "", success(resource.method)));
-        return document.content();
+        return routes.document();
     }
 }

@@ -16,7 +16,7 @@ import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 
 /**
- * Gives {@code pvesh} and {@code pveum} what they need to call this node's REST API, as three lines: the value of {@code --rest}, the
+ * Gives {@code pvesh} what it needs to call this node's REST API, as three lines: the value of {@code --rest}, the
  * certificate's fingerprint ({@code -} if there is none yet), and the credential.
  */
 @Component(service = CredentialCommands.class)
@@ -43,14 +43,14 @@ public final class CredentialCommands {
     }
 
     /** Issues a credential for GET requests. */
-    @Descriptor("Issues the credential with which pvesh and pveum read as root@pam")
+    @Descriptor("Issues the credential with which pvesh reads as root@pam")
     public String readaccess() throws CommandFailedException, InterruptedException {
         return access(false);
     }
 
     /** Issues a credential for all requests. The audit record names the user behind the changes that follow. */
     @Audited
-    @Descriptor("Issues the credential with which pvesh and pveum make changes as root@pam")
+    @Descriptor("Issues the credential with which pvesh makes changes as root@pam")
     public String writeaccess() throws CommandFailedException, InterruptedException {
         return access(true);
     }
@@ -58,10 +58,9 @@ public final class CredentialCommands {
     private String access(boolean modifies) throws CommandFailedException, InterruptedException {
         if (listen == null) {
             int port = PassiveMode.isBelowProxmox() ? 8007 : 8006;
-            throw new CommandFailedException(
-                    "this node runs without the REST API, which pvesh and pveum use; restart it with"
-                            + " '--rest " + port + "', or with '--rest 127.0.0.1:" + port + "' for this machine only"
-                            + " (Debian package: QUORATE_REST in /etc/default/quorate)");
+            throw new CommandFailedException("this node runs without the REST API; restart it with"
+                    + " '--rest " + port + "', or with '--rest 127.0.0.1:" + port + "' for this machine only"
+                    + " (Debian package: QUORATE_REST in /etc/default/quorate)");
         }
         try {
             var fingerprint = certificates.fingerprint(nodes.members().local().name());
