@@ -5,26 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.Arrays;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
+import org.apache.felix.service.command.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.osgi.framework.BundleContext;
-import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceReference;
-import org.osgi.test.common.annotation.InjectBundleContext;
 import org.osgi.test.common.annotation.InjectService;
 import org.quorate.node.NodeHome;
 
 /** The commands as the shell finds and prints them. */
 public class ShellCommandsTest {
-    @InjectBundleContext
-    BundleContext context;
-
     @InjectService(timeout = Await.PATIENCE_MILLIS)
     CommandProcessor processor;
 
@@ -55,12 +50,11 @@ public class ShellCommandsTest {
                 "shell:help",
                 "gogo:grep"
             })
-    void isRegistered(String command) throws InvalidSyntaxException {
-        String scope = command.substring(0, command.indexOf(':'));
-        String function = command.substring(command.indexOf(':') + 1);
-        ServiceReference<?>[] found = context.getAllServiceReferences(
-                null, "(&(osgi.command.scope=" + scope + ")(osgi.command.function=" + function + "))");
-        assertThat(found).isNotEmpty();
+    void isRegistered(String command) {
+        try (var session = processor.createSession(
+                InputStream.nullInputStream(), OutputStream.nullOutputStream(), OutputStream.nullOutputStream())) {
+            assertThat(session.get(command)).isInstanceOf(Function.class);
+        }
     }
 
     @Test
