@@ -13,6 +13,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
+import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.Subsystem;
 import org.quorate.node.mode.FeatureUsage;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 
@@ -20,9 +22,11 @@ import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 final class FeatureChanges {
     private final BundleContext context;
     private final FeatureBundles bundles;
+    private final Demands demands;
     private final Runnable onChange;
 
-    FeatureChanges(BundleContext context, Runnable onChange) {
+    FeatureChanges(BundleContext context, Demands demands, Runnable onChange) {
+        this.demands = demands;
         this.onChange = onChange;
         this.context = context;
         this.bundles = new FeatureBundles(context);
@@ -63,6 +67,14 @@ final class FeatureChanges {
         var jars = onlyIn(selection.index(), before, after);
         jars.removeAll(selection.passiveJars());
         var leaving = bundles.installed(jars);
+        for (var subsystem : Subsystem.values()) {
+            if (before.contains(subsystem.feature()) && !after.contains(subsystem.feature())) {
+                var reason = demands.usage(subsystem);
+                if (reason.isPresent()) {
+                    throw new FeatureException(subsystem.feature() + " is in use: " + reason.get());
+                }
+            }
+        }
         for (var jar : jars) {
             for (var bundle : bundles.installed(List.of(jar))) {
                 var reason = usage(bundle, leaving);

@@ -14,6 +14,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.demand.StartAnnouncement;
 import org.quorate.spi.command.Audited;
@@ -34,8 +35,9 @@ public final class FeatureCommands {
 
     /** Creates the commands. */
     @Activate
-    public FeatureCommands(BundleContext context, @Reference StartAnnouncement announcement) {
-        this.changes = new FeatureChanges(context, announcement::publish);
+    public FeatureCommands(
+            BundleContext context, @Reference Demands demands, @Reference StartAnnouncement announcement) {
+        this.changes = new FeatureChanges(context, demands, announcement::publish);
     }
 
     /** Returns a table, and a list of {@link FeatureState} for {@code json}. */
