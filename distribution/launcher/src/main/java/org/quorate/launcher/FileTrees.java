@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.LocalFiles;
 
 /** Copies and deletes directory trees durably. Symbolic links below a given directory are never followed. */
 public final class FileTrees {
@@ -20,12 +21,7 @@ public final class FileTrees {
 
     /** Returns the sorted entries of a directory; none if it does not exist. */
     public static List<Path> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (var entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
+        return Files.isDirectory(directory) ? LocalFiles.list(directory) : List.of();
     }
 
     /** Returns the directory that contains a file; the root directory contains itself. */

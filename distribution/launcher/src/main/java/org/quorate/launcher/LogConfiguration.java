@@ -1,7 +1,5 @@
 package org.quorate.launcher;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +11,7 @@ import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.ServiceEvent;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
+import org.quorate.support.LocalFiles;
 
 /** Applies the {@code logging} section at the start, and whenever the node uses a new {@code corosync.conf}. Thread safe. */
 final class LogConfiguration implements AllServiceListener, AutoCloseable {
@@ -101,11 +100,7 @@ final class LogConfiguration implements AllServiceListener, AutoCloseable {
     }
 
     private boolean isNodeLog(Path file) {
-        try {
-            return Files.isSameFile(file, options.home().log().resolve(NodeLog.FILE));
-        } catch (IOException _) {
-            return false; // it does not exist yet
-        }
+        return LocalFiles.isSame(file, options.home().log().resolve(NodeLog.FILE));
     }
 
     /** Resets the levels, because the node may restart with another configuration. */

@@ -3,8 +3,6 @@ package org.quorate.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.quorate.panel.Panel;
+import org.quorate.support.Sha256;
 
 /**
  * The panel that a bundle declares in its manifest, and its files.
@@ -82,15 +81,11 @@ record PanelFiles(Panel panel, String base, Map<String, byte[]> files) {
     }
 
     private static String digest(SortedMap<String, byte[]> files) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256");
-            files.forEach((name, content) -> {
-                digest.update((name + "\0" + content.length + "\0").getBytes(UTF_8));
-                digest.update(content);
-            });
-            return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JVM has SHA-256", e);
-        }
+        var digest = Sha256.create();
+        files.forEach((name, content) -> {
+            digest.update((name + "\0" + content.length + "\0").getBytes(UTF_8));
+            digest.update(content);
+        });
+        return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
     }
 }

@@ -8,15 +8,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.Sha256;
 
 /**
  * The secret that all nodes of an encrypted cluster have, as {@code corosync.conf(5)} finds it: {@code totem.keyfile},
@@ -148,11 +146,7 @@ public final class AuthKey {
 
     /** Differs from key to key, and does not tell it. */
     public String fingerprint() {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java lacks SHA-256", e);
-        }
+        return Sha256.hex(bytes);
     }
 
     /** Forgets the key. */

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.IoErrors;
@@ -81,9 +81,9 @@ public record Installation(Optional<Path> copy, boolean pending) {
             DurableFiles.move(ClusterFiles.file(staged), ClusterFiles.file(home));
             return copy;
         } finally {
-            delete(staged);
+            FileTrees.delete(staged);
             if (!stored) {
-                delete(copy);
+                FileTrees.delete(copy);
             }
         }
     }
@@ -130,14 +130,6 @@ public record Installation(Optional<Path> copy, boolean pending) {
                 DurableFiles.createDirectories(path);
             } else {
                 DurableFiles.write(path, DurableFiles.PRIVATE, item.content());
-            }
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var paths = Files.walk(directory)) {
-            for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
             }
         }
     }

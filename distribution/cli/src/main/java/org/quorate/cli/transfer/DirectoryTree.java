@@ -11,7 +11,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.input.LimitedInput;
+import org.quorate.launcher.FileTrees;
 import org.quorate.provisioning.home.TreeItem;
 import org.quorate.support.DurableFiles;
 
@@ -127,7 +127,7 @@ final class DirectoryTree {
                 DurableFiles.publish(unfinished, folder);
             }
         } finally {
-            remove(unfinished);
+            FileTrees.delete(unfinished);
         }
     }
 
@@ -150,15 +150,5 @@ final class DirectoryTree {
 
     private static FileAttribute<?> permissions(String text) {
         return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
-    }
-
-    private static void remove(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var all = Files.walk(folder)) {
-                for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
-        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
@@ -164,7 +165,7 @@ final class FilesPart {
     static void remove(List<Path> directories) throws StartException, InterruptedException {
         Parallel.on(IntStream.range(0, directories.size()).boxed().toList(), number -> {
             try {
-                WorkDirectory.delete(directories.get(number));
+                FileTrees.delete(directories.get(number));
                 return true;
             } catch (IOException e) {
                 throw StartException.environment(

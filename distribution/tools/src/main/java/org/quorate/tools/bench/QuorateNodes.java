@@ -17,6 +17,7 @@ import java.util.function.IntFunction;
 import org.quorate.cli.client.CommandClient;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.Mounts;
@@ -234,8 +235,8 @@ final class QuorateNodes implements BenchCluster {
 
     private static void erase(Path home) throws StartException {
         try {
-            WorkDirectory.delete(home.resolve("db"));
-            WorkDirectory.delete(home.resolve("state"));
+            FileTrees.delete(home.resolve("db"));
+            FileTrees.delete(home.resolve("state"));
         } catch (IOException e) {
             throw StartException.environment(home + ": " + IoErrors.describe(e));
         }

@@ -1,7 +1,6 @@
 package org.quorate.history.service;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.spi.history.PlacedEntry;
 import org.quorate.spi.store.StoredEntry;
+import org.quorate.support.Sha256;
 
 /**
  * States on their way into the file, within a transaction. They are collected: those of one path share a row, so do the paths of all, and
@@ -22,7 +22,7 @@ final class NewStates {
     /** More would not fit into the quarter of a page that SQLite gives a row of an index. */
     private static final int MAX_STATES_IN_A_ROW = 12;
 
-    private final MessageDigest sha256 = sha256();
+    private final MessageDigest sha256 = Sha256.create();
     private final NewRows rows;
     private final Prepared pathsRow;
     private final Prepared contentRow;
@@ -55,14 +55,6 @@ final class NewStates {
                 connection,
                 "INSERT INTO content (hash, uses, data) VALUES (?, ?, ?)"
                         + " ON CONFLICT (hash) DO UPDATE SET uses = uses + excluded.uses");
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
-        }
     }
 
     /** A transaction begins, with that id; what one that failed has left is forgotten. */

@@ -19,6 +19,7 @@ import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.StoredEntry;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.FileNames;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
@@ -250,7 +251,7 @@ final class SqliteFile implements AutoCloseable {
         if (type == StoredEntry.DIRECTORY && data != null && data.length > 0) {
             throw damaged(path, inode, "is a directory with content");
         }
-        if (inode == 0 && !Text.decode(name).equals(StoredEntry.VERSION_ROW)) {
+        if (inode == 0 && !FileNames.decode(name).equals(StoredEntry.VERSION_ROW)) {
             throw damaged(path, inode, "is not named " + StoredEntry.VERSION_ROW);
         }
         return new StoredEntry(
@@ -260,7 +261,7 @@ final class SqliteFile implements AutoCloseable {
                 (int) result.getLong(4),
                 (int) result.getLong(5),
                 type,
-                Text.decode(name),
+                FileNames.decode(name),
                 data == null ? NOTHING : data);
     }
 
@@ -327,7 +328,7 @@ final class SqliteFile implements AutoCloseable {
         put.setLong(4, Integer.toUnsignedLong(entry.writer()));
         put.setLong(5, Integer.toUnsignedLong(entry.mtimeSeconds()));
         put.setInt(6, entry.type());
-        put.setBytes(7, Text.encode(entry.name()));
+        put.setBytes(7, FileNames.encode(entry.name()));
         put.setBytes(8, entry.type() == StoredEntry.DIRECTORY ? null : entry.data());
         put.executeUpdate();
     }

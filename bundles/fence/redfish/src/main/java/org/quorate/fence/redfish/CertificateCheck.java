@@ -5,7 +5,6 @@ import static org.quorate.fence.redfish.Parameters.FINGERPRINT;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.quorate.support.Sha256;
 
 /** Verifies the BMC's certificate during the handshake, and keeps the reason of a rejection. Thread safe. */
 final class CertificateCheck extends X509ExtendedTrustManager {
@@ -86,11 +86,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
 
     private static String fingerprint(X509Certificate[] chain) throws CertificateException {
-        try {
-            return PAIRS.formatHex(MessageDigest.getInstance("SHA-256").digest(chain[0].getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new CertificateException(e);
-        }
+        return PAIRS.formatHex(Sha256.create().digest(chain[0].getEncoded()));
     }
 
     SSLContext context() {

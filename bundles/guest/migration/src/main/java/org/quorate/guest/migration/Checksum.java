@@ -2,20 +2,12 @@ package org.quorate.guest.migration;
 
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.quorate.support.Sha256;
 
 /** The SHA-256 of a volume's copy, which follows the data on the channel. */
 final class Checksum {
-    private final MessageDigest digest;
-
-    Checksum() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
+    private final MessageDigest digest = Sha256.create();
 
     void add(byte[] bytes, int length) {
         digest.update(bytes, 0, length);

@@ -12,6 +12,7 @@ import org.quorate.guest.migration.core.Phase;
 import org.quorate.node.NodeHome;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.LocalFiles;
 
 /** Stores one file for each unfinished migration of this node. A reader of this object sees a change only once it is durable. */
 final class Journal {
@@ -34,14 +35,7 @@ final class Journal {
     }
 
     List<String> tokens() throws IOException {
-        try (var files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(TOKEN.asMatchPredicate())
-                    .sorted()
-                    .toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        }
+        return LocalFiles.names(directory).filter(TOKEN.asMatchPredicate()).toList();
     }
 
     /** Returns an entry that keeps another migration of a guest from starting. */

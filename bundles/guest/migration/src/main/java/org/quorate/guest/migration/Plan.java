@@ -1,8 +1,5 @@
 package org.quorate.guest.migration;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +25,7 @@ import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
+import org.quorate.support.LocalFiles;
 
 /** Checks on the source whether a guest can be migrated, and lists what must be copied. Changes nothing. */
 final class Plan {
@@ -211,7 +209,7 @@ final class Plan {
             var volume = services.volumes().find(disk.volume());
             if (used == null
                     || volume.isEmpty()
-                    || !isSameFile(used, volume.get().path())) {
+                    || !LocalFiles.isSame(used, volume.get().path())) {
                 throw refusal(
                         disk,
                         "is not what the running guest uses, which is " + Objects.toString(used, "nothing") + remedy);
@@ -222,14 +220,6 @@ final class Plan {
                     Kind.CONFLICT,
                     "the running guest uses " + open.firstEntry().getValue() + " as " + open.firstKey()
                             + ", which its configuration lacks" + remedy);
-        }
-    }
-
-    private static boolean isSameFile(Path one, Path other) {
-        try {
-            return Files.isSameFile(one, other);
-        } catch (IOException _) {
-            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.guest.qemu;
 
+import org.quorate.support.LocalFiles;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -298,14 +299,7 @@ public final class Machines {
 
     /** Returns the IDs of the VMs that have files, and may have a process. */
     List<Long> directories() throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.map(entry -> entry.getFileName().toString())
-                    .filter(name -> name.matches("[0-9]{1,18}"))
-                    .map(Long::valueOf)
-                    .toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        }
+        return LocalFiles.names(directory).filter(name -> name.matches("[0-9]{1,18}")).map(Long::valueOf).toList();
     }
 
     static GuestException failed(long id, String action, IOException cause) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.support.LocalFiles;
 
 /** Asks a QEMU process which volumes it uses. */
 public final class OpenDisks {
@@ -38,10 +39,6 @@ public final class OpenDisks {
 
     /** Returns whether two paths lead to one existing file. */
     public static boolean isSameFile(Path one, Path other) {
-        try {
-            return Files.exists(one) && Files.isSameFile(one, other);
-        } catch (IOException _) {
-            return false;
-        }
+        return Files.exists(one) && LocalFiles.isSame(one, other);
     }
 }

@@ -3,8 +3,6 @@ package org.quorate.group.host;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,6 +16,7 @@ import org.quorate.config.plan.Relocation;
 import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.TransportSettings;
+import org.quorate.support.Sha256;
 import org.quorate.totem.RingSettings;
 
 /**
@@ -172,11 +171,9 @@ record NodeSettings(long version, RingSettings ring, TransportSettings links, St
                 .toString();
         var key = links().encryption().map(Encryption::key).orElse(new byte[0]);
         try {
-            var digest = MessageDigest.getInstance("SHA-256");
+            var digest = Sha256.create();
             digest.update(text.getBytes(StandardCharsets.UTF_8));
             return ByteBuffer.wrap(digest.digest(key)).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime does not support SHA-256", e);
         } finally {
             Arrays.fill(key, (byte) 0);
         }

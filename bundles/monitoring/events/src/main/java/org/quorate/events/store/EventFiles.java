@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.quorate.events.Event;
 import org.quorate.events.EventQuery;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.LocalFiles;
 
 /** The numbered files of a node's events. One thread writes; any thread or process may read at the same time. */
 public final class EventFiles implements EventWriter.Disk {
@@ -49,14 +50,10 @@ public final class EventFiles implements EventWriter.Disk {
     }
 
     private List<Path> files() throws IOException {
-        try (var all = Files.list(directory)) {
-            return all.filter(
-                            file -> NAME.matcher(file.getFileName().toString()).matches())
-                    .sorted()
-                    .toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        }
+        return LocalFiles.names(directory)
+                .filter(NAME.asMatchPredicate())
+                .map(directory::resolve)
+                .toList();
     }
 
     /**

@@ -42,6 +42,7 @@ import org.quorate.quorum.Quorum;
 import org.quorate.ring.ClusterRing;
 import org.quorate.spi.command.Table;
 import org.quorate.status.ClusterStatus;
+import org.quorate.support.Sha256;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -215,7 +216,7 @@ public final class ClusterPlugins implements Plugins {
         var file = store.createPartial();
         try {
             JarStore.receive(in, file);
-            var digest = JarStore.digest(file);
+            var digest = Sha256.hex(file);
             if (!expected.orElse(digest).equals(digest)) {
                 throw new PluginException("the JAR has the SHA-256 digest " + digest + ", not " + expected.orElseThrow()
                         + "; obtain the file again");

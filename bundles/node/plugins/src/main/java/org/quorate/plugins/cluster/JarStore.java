@@ -2,19 +2,15 @@ package org.quorate.plugins.cluster;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.rollout.Artifact;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.Sha256;
 
 /** Keeps verified JARs on this node's disk, named by digest. Thread safe. */
 final class JarStore {
@@ -98,17 +94,8 @@ final class JarStore {
         Files.deleteIfExists(path(sha256));
     }
 
-    static String digest(Path file) throws IOException {
-        try (var in = new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     private static void requireDigest(Path file, String sha256) throws IOException {
-        if (!digest(file).equals(sha256)) {
+        if (!Sha256.hex(file).equals(sha256)) {
             throw new IOException(file + " does not have the SHA-256 digest " + sha256);
         }
     }

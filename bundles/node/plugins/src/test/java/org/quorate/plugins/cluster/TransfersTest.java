@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.plugins.rollout.Artifact;
+import org.quorate.support.Sha256;
 
 class TransfersTest {
     private static final int CHUNKS = 8;
@@ -57,7 +58,7 @@ class TransfersTest {
         }
         random.nextBytes(content);
         var file = Files.write(stores.getFirst().createPartial(), content);
-        digest = JarStore.digest(file);
+        digest = Sha256.hex(file);
         stores.getFirst().add(file, digest);
         needed = Set.of(new Artifact("1.0.0", digest, content.length));
     }

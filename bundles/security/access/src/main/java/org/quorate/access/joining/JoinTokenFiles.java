@@ -2,8 +2,6 @@ package org.quorate.access.joining;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +18,7 @@ import org.quorate.access.AccessRefusedException;
 import org.quorate.access.JoinToken;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.files.TreeFiles;
+import org.quorate.support.Sha256;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -197,10 +196,6 @@ public final class JoinTokenFiles implements JoinTokens {
     }
 
     private static String hash(String token) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        return Sha256.hex(token.getBytes(UTF_8));
     }
 }

@@ -3,9 +3,7 @@ package org.quorate.storage.drbd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.quorate.storage.drbd.core.Copy;
 import org.quorate.storage.drbd.core.Names;
+import org.quorate.support.LocalFiles;
 
 /**
  * Finds what uses DRBD devices, directly or through stacked devices, in {@code /sys} and {@code /proc}. The scan explains a refusal in
@@ -43,7 +42,7 @@ final class DeviceUsers {
         for (var volume : copy.volumes()) {
             addDevice("drbd" + volume.minor(), false);
         }
-        for (var process : list(root.resolve("proc"))) {
+        for (var process : LocalFiles.list(root.resolve("proc"))) {
             if (process.getFileName().toString().matches("[0-9]+")) {
                 addProcess(process);
             }
@@ -68,7 +67,7 @@ final class DeviceUsers {
         labelsByPath.put("/dev/" + name, label);
         labelsByPath.put("/dev/mapper/" + mapped, label);
         labelsByNumber.put(read(directory.resolve("dev")).strip(), label);
-        var holders = list(directory.resolve("holders"));
+        var holders = LocalFiles.list(directory.resolve("holders"));
         for (var holder : holders) {
             addDevice(holder.getFileName().toString(), true);
         }
@@ -87,7 +86,7 @@ final class DeviceUsers {
 
     private void addProcess(Path process) {
         try {
-            for (var descriptor : list(process.resolve("fd"))) {
+            for (var descriptor : LocalFiles.list(process.resolve("fd"))) {
                 var label = labelsByPath.get(target(descriptor));
                 if (label != null) {
                     var name = "process " + process.getFileName() + " ("
@@ -142,16 +141,6 @@ final class DeviceUsers {
             return new String(Files.readAllBytes(file), UTF_8);
         } catch (IOException _) {
             return "";
-        }
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 }

@@ -6,14 +6,12 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.quorate.spi.guest.DiskSnapshot;
+import org.quorate.support.Sha256;
 
 /** A range of a disk. It has the same form, with a checksum, on the connection and in a staging file. */
 record Block(String volume, long offset, ByteBuffer data) {
@@ -78,14 +76,7 @@ record Block(String volume, long offset, ByteBuffer data) {
 
     /** Returns the SHA-256 digest of the data; empty text for zeros. */
     String digest() {
-        try {
-            return isZeros()
-                    ? ""
-                    : HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return isZeros() ? "" : Sha256.hex(bytes());
     }
 
     /** Returns whether data has a page of zeros, for which a storage may have no space allocated. */

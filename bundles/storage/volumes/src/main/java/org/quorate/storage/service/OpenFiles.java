@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
+import org.quorate.support.LocalFiles;
 
 /**
  * Finds what has a volume open on this machine, whatever the configurations say and whoever started it. Only a file with the volume's name
@@ -76,11 +77,7 @@ record OpenFiles(Path path) {
     }
 
     private boolean isThis(Path other) {
-        try {
-            return Files.isSameFile(other, path);
-        } catch (IOException _) {
-            return false;
-        }
+        return LocalFiles.isSame(other, path);
     }
 
     private static String name(Path path) {

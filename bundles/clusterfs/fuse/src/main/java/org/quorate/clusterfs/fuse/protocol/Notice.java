@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.fuse.protocol;
 
 import java.nio.ByteBuffer;
+import org.quorate.support.FileNames;
 
 /** What the server tells the kernel unasked: that something it may have cached is not so any more. */
 public sealed interface Notice {

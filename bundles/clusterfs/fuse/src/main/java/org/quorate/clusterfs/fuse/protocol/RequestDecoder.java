@@ -2,6 +2,7 @@ package org.quorate.clusterfs.fuse.protocol;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import org.quorate.support.FileNames;
 
 /**
  * Reads requests. A request is its header, a structure that depends on the opcode, then names that end with a zero byte,

@@ -1,15 +1,9 @@
 package org.quorate.plugins.local.jar;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.jar.Attributes;
@@ -20,6 +14,7 @@ import java.util.zip.CheckedInputStream;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
 import org.quorate.plugin.PluginException;
+import org.quorate.support.Sha256;
 
 /** Checks that a file is a complete bundle with an acceptable signature. Thread safe. */
 public final class JarChecks {
@@ -42,7 +37,7 @@ public final class JarChecks {
             var headers = manifest == null ? new Attributes() : manifest.getMainAttributes();
             var signers = Signatures.signers(jar);
             var imports = Objects.requireNonNullElse(headers.getValue(Constants.IMPORT_PACKAGE), "");
-            var checked = new PluginJar(file, name(headers), version(headers), sha256(file), imports);
+            var checked = new PluginJar(file, name(headers), version(headers), Sha256.hex(file), imports);
             if (trustStore.isPresent()) {
                 TrustStore.read(trustStore.get()).check(signers);
             }
@@ -105,16 +100,6 @@ public final class JarChecks {
         } catch (IllegalArgumentException _) {
             throw new PluginException(
                     "Bundle-Version " + header + " is invalid; use the form 1.2.3 or 1.2.3.qualifier");
-        }
-    }
-
-    private static String sha256(Path file) throws IOException {
-        try (var raw = Files.newInputStream(file);
-                var in = new DigestInputStream(raw, MessageDigest.getInstance("SHA-256"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

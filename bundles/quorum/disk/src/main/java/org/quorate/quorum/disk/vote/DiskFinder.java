@@ -2,13 +2,13 @@ package org.quorate.quorum.disk.vote;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.io.DeviceProbe;
+import org.quorate.support.LocalFiles;
 
 /** Opens the configured disk, by its path or by its label. */
 record DiskFinder(BlockDevice.Opener opener, Path sysfs, Path dev) {
@@ -83,7 +83,7 @@ record DiskFinder(BlockDevice.Opener opener, Path sysfs, Path dev) {
     /** Omits devices that another one is built on, such as the paths of a multipath device. */
     private List<Path> candidates() throws IOException {
         var found = new ArrayList<Path>();
-        for (var entry : list(sysfs)) {
+        for (var entry : LocalFiles.list(sysfs)) {
             var name = entry.getFileName().toString();
             if (!name.matches(LOCAL) && !isHeld(entry) && !isHeld(entry.resolve("..")) && !isOnDrbd(entry)) {
                 found.add(dev.resolve(name.replace('!', '/')));
@@ -108,7 +108,7 @@ record DiskFinder(BlockDevice.Opener opener, Path sysfs, Path dev) {
             return false;
         }
         var real = entry.toRealPath();
-        var lower = new ArrayList<>(list(real.resolve("slaves")));
+        var lower = new ArrayList<>(LocalFiles.list(real.resolve("slaves")));
         if (Files.exists(real.resolve("partition"))) {
             lower.add(real.resolve(".."));
         }
@@ -121,15 +121,6 @@ record DiskFinder(BlockDevice.Opener opener, Path sysfs, Path dev) {
     }
 
     private static boolean isHeld(Path entry) throws IOException {
-        return !list(entry.resolve("holders")).isEmpty();
-    }
-
-    /** Returns no entries for a missing directory, because devices come and go during a search. */
-    private static List<Path> list(Path directory) throws IOException {
-        try (var entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        } catch (NoSuchFileException _) {
-            return List.of();
-        }
+        return !LocalFiles.list(entry.resolve("holders")).isEmpty();
     }
 }

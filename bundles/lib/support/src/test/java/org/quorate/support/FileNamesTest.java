@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.fuse.protocol;
+package org.quorate.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.quorate.clusterfs.fuse.protocol;
+package org.quorate.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
