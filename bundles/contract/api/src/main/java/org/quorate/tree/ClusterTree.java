@@ -56,6 +56,18 @@ public interface ClusterTree {
         return content(entry(path).inode());
     }
 
+    /** Returns the {@linkplain #content(String) content} at a path, or no bytes if there is no such entry. */
+    default byte[] contentOrEmpty(String path) throws TreeException {
+        try {
+            return content(path);
+        } catch (TreeException e) {
+            if (e.error() != TreeError.ENOENT) {
+                throw e;
+            }
+            return new byte[0];
+        }
+    }
+
     /**
      * Returns a number that changes when the file is written or truncated, even if the bytes stay the same. Unlike the entry's version,
      * it normally survives {@link #touch} and {@link #rename}. It is a hash that is valid on this node only: to rule out a collision,

@@ -57,14 +57,7 @@ final class FileUpdate {
 
     private static byte[] read(ClusterTree tree, String path) throws TreeException, InterruptedException {
         ClusterTree.await(tree.sync());
-        try {
-            return tree.content(path);
-        } catch (TreeException e) {
-            if (e.error() != TreeError.ENOENT) {
-                throw e;
-            }
-            return new byte[0];
-        }
+        return tree.contentOrEmpty(path);
     }
 
     private static TreeException busy(String path, String reason) {

@@ -21,6 +21,7 @@ import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestSpec;
 import org.quorate.node.NodeHome;
+import org.quorate.pve.edit.GuestFirewall;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.tree.ClusterTree;
 
@@ -133,7 +134,7 @@ public final class LxcRuntime implements GuestRuntime {
     private void launch(Container container, ContainerSettings settings, Consumer<String> log)
             throws IOException, InterruptedException {
         Prerequisites.checkBridges(settings.networks(), programs);
-        var ports = GuestFirewall.ports(settings.guest().id(), settings.networks());
+        var ports = NetworkDevice.firewallPorts(settings.guest().id(), settings.networks());
         new GuestFirewall(firewall, tree).attach(settings.guest().id(), ports);
         try (var namespace = MountNamespace.create(programs)) {
             Prerequisites.checkIds(settings.idMap(), namespace);

@@ -3,6 +3,8 @@ package org.quorate.guest.lxc;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.quorate.filter.GuestPort;
 import org.quorate.pve.formats.PropertyString;
 
 /**
@@ -103,5 +105,26 @@ record NetworkDevice(
 
     List<Ip> ips() {
         return List.of(ip4, ip6);
+    }
+
+    /**
+     * Chooses the host's interface name, and a missing MAC address, for the devices with {@code firewall=1}. The name is random like LXC's
+     * own, because the interface of the last start may still exist.
+     */
+    static List<GuestPort> firewallPorts(long guest, List<NetworkDevice> networks) {
+        int random = ThreadLocalRandom.current().nextInt();
+        return networks.stream()
+                .filter(NetworkDevice::firewall)
+                .map(network -> new GuestPort(
+                        network.index(),
+                        "veth%08x%03d".formatted(random, network.index()),
+                        network.hwaddr().isEmpty()
+                                ? "02%08x%02x".formatted(guest, network.index()).replaceAll("..(?!$)", "$0:")
+                                : network.hwaddr(),
+                        network.ips().stream()
+                                .filter(NetworkDevice.Ip::isStatic)
+                                .map(ip -> ip.address().split("/", 2)[0])
+                                .toList()))
+                .toList();
     }
 }

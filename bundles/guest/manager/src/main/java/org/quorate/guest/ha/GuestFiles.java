@@ -13,7 +13,6 @@ import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.storage.StorageException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Reads what the cluster file system says about the guests of one type. */
@@ -62,19 +61,8 @@ record GuestFiles(GuestType type, ClusterTree tree) {
         return new DiskAccess(
                 id,
                 GuestConfig.parse(path, type, tree.content(path)),
-                StorageConfig.parse(optional(StorageConfig.FILE)),
-                ReplicationConfig.parse(optional(ReplicationConfig.FILE)),
+                StorageConfig.parse(tree.contentOrEmpty(StorageConfig.FILE)),
+                ReplicationConfig.parse(tree.contentOrEmpty(ReplicationConfig.FILE)),
                 guard.isPresent() ? guard.get().replicas(id) : List.of());
-    }
-
-    private byte[] optional(String path) throws TreeException {
-        try {
-            return tree.content(path);
-        } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return new byte[0];
-            }
-            throw e;
-        }
     }
 }

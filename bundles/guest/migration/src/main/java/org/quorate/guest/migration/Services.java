@@ -13,7 +13,6 @@ import org.quorate.spi.guest.LiveMigration;
 import org.quorate.spi.guest.Replicas;
 import org.quorate.storage.Volumes;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** The services of one node that a migration uses. {@code self} is the node's name. */
@@ -39,11 +38,8 @@ record Services(
     /** Reads a file of the cluster file system; a missing file is empty. */
     byte[] read(String path) throws GuestException {
         try {
-            return tree.content(path);
+            return tree.contentOrEmpty(path);
         } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return new byte[0];
-            }
             throw new GuestException(GuestException.Kind.FAILED, "cannot read " + path + ": " + e.getMessage(), e);
         }
     }

@@ -254,7 +254,7 @@ final class FakeNode {
                                 : CompletableFuture.completedFuture(cluster.version);
                     }
                     case "has" -> guest.equals(arguments[0]);
-                    case "content" ->
+                    case "content", "contentOrEmpty" ->
                         (guest.equals(arguments[0])
                                         ? cluster.configuration()
                                         : cluster.files.getOrDefault(arguments[0], ""))

@@ -14,13 +14,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.quorate.filter.GuestPort;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.CommandLine;
 import org.quorate.guest.qemu.config.Firmware;
 import org.quorate.guest.qemu.config.Host;
+import org.quorate.guest.qemu.config.Host.Tap;
 import org.quorate.guest.qemu.config.Layout;
+import org.quorate.guest.qemu.config.Nic;
 import org.quorate.guest.qemu.config.Version;
 import org.quorate.guest.qemu.config.VmConfig;
+import org.quorate.pve.edit.GuestFirewall;
 
 /** Performs one launch in an empty directory. The guest executes nothing until its NICs are connected. The caller cleans up. */
 record Launcher(
@@ -48,7 +52,7 @@ record Launcher(
                 Files.isWritable(Path.of("/dev/vhost-net")),
                 inspectVolumes(),
                 taps.choose(guest.id(), config.nics()));
-        firewall.attach(guest.id(), GuestFirewall.ports(config.nics(), host.taps()));
+        firewall.attach(guest.id(), firewallPorts(config.nics(), host.taps()));
         Files.writeString(files.layout(), layout.id() + "\n");
         Files.createFile(files.incomplete());
         try {
@@ -135,5 +139,14 @@ record Launcher(
         }
         arguments.addAll(CommandLine.build(config, host));
         return arguments;
+    }
+
+    /** Returns the taps of the NICs with {@code firewall=1}. */
+    static List<GuestPort> firewallPorts(List<Nic> nics, Map<String, Tap> taps) {
+        return nics.stream()
+                .filter(Nic::firewall)
+                .map(nic -> new GuestPort(
+                        nic.index(), Objects.requireNonNull(taps.get(nic.key())).name(), nic.mac(), List.of()))
+                .toList();
     }
 }

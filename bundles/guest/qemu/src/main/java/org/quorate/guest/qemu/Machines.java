@@ -1,6 +1,5 @@
 package org.quorate.guest.qemu;
 
-import org.quorate.support.LocalFiles;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -37,6 +36,8 @@ import org.quorate.guest.qemu.config.Layout;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.guest.qemu.layout.Layouts;
 import org.quorate.node.NodeHome;
+import org.quorate.pve.edit.GuestFirewall;
+import org.quorate.support.LocalFiles;
 import org.quorate.tree.ClusterTree;
 
 /** Starts, finds and stops the QEMU processes of this node. Thread safe; the caller serializes the changes to one VM. */
@@ -299,7 +300,10 @@ public final class Machines {
 
     /** Returns the IDs of the VMs that have files, and may have a process. */
     List<Long> directories() throws IOException {
-        return LocalFiles.names(directory).filter(name -> name.matches("[0-9]{1,18}")).map(Long::valueOf).toList();
+        return LocalFiles.names(directory)
+                .filter(name -> name.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .toList();
     }
 
     static GuestException failed(long id, String action, IOException cause) {

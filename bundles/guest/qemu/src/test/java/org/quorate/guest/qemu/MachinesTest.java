@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.guest.qemu.config.Host.Tap;
 import org.quorate.guest.qemu.config.Nic;
 import org.quorate.plugin.kit.MemoryTree;
+import org.quorate.pve.edit.GuestFirewall;
 
 class MachinesTest {
     private final Machines machines;
@@ -59,7 +60,7 @@ class MachinesTest {
         var tree = new MemoryTree();
         files.forEach(file -> tree.texts().put(file, "[OPTIONS]\nenable: 1\n"));
         var nics = List.of(new Nic(0, "virtio", "02:00:00:00:00:01", "vmbr0", 0, 0, 1, false, true));
-        var ports = GuestFirewall.ports(nics, Map.of("net0", new Tap("tap100i0", 1500)));
+        var ports = Launcher.firewallPorts(nics, Map.of("net0", new Tap("tap100i0", 1500)));
 
         new GuestFirewall(null, tree).attach(101, ports);
         assertThatThrownBy(() -> new GuestFirewall(null, tree).attach(100, ports))

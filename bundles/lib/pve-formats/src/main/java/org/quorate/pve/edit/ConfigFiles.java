@@ -7,7 +7,6 @@ import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Reads and updates files of the cluster file system, and reports failures as {@link OperationException}. Thread safe. */
@@ -30,11 +29,8 @@ public final class ConfigFiles {
     /** Returns the content of a file; empty if it does not exist. */
     public byte[] read(String file) {
         try {
-            return tree.content(file);
+            return tree.contentOrEmpty(file);
         } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return new byte[0];
-            }
             throw OperationException.conflict(e.getMessage());
         }
     }

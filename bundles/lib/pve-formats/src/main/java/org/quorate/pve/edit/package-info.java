@@ -1,4 +1,4 @@
-/** Reads and changes configuration files for an operation: {@code digest}, {@code delete} and the resulting errors. */
+/** Reads and changes configuration files for an operation: {@code digest}, {@code delete} and the resulting errors. Also checks the firewall files of a starting guest. */
 @Export(attribute = "x-internal:=true")
 @Version("1.0.0")
 @NullMarked

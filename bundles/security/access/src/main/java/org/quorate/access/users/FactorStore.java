@@ -11,7 +11,6 @@ import org.quorate.access.files.TreeFiles;
 import org.quorate.access.users.FactorState.Counters;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Reads and writes {@code priv/tfa.cfg} and {@code priv/tfa-counters}. A writer holds the lock of {@code user.cfg}. Thread safe. */
@@ -59,14 +58,7 @@ final class FactorStore {
     }
 
     private byte[] content() throws TreeException {
-        try {
-            return tree.content(FactorFile.PATH);
-        } catch (TreeException e) {
-            if (e.error() != TreeError.ENOENT) {
-                throw e;
-            }
-            return new byte[0];
-        }
+        return tree.contentOrEmpty(FactorFile.PATH);
     }
 
     FactorState state(String user) throws AccessRefusedException {

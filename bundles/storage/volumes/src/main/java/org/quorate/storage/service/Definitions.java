@@ -6,7 +6,6 @@ import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Reads {@code storage.cfg} for one node. */
@@ -14,11 +13,8 @@ record Definitions(ClusterTree tree, String node) {
     /** Returns the content of a file of the cluster file system, which is empty if the file does not exist. */
     byte[] read(String path) throws StorageException {
         try {
-            return tree.content(path);
+            return tree.contentOrEmpty(path);
         } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return new byte[0];
-            }
             throw new StorageException("cannot read " + path + ": " + e.getMessage(), e);
         }
     }

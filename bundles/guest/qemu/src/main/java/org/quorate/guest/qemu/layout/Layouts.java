@@ -13,7 +13,6 @@ import org.quorate.events.EventLog;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.Layout;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /**
@@ -94,18 +93,11 @@ public record Layouts(ClusterTree tree, @Nullable EventLog events) {
     }
 
     private List<String> lines(long id) throws TreeException {
-        try {
-            return new String(tree.content(path(id)), UTF_8)
-                    .lines()
-                    .map(String::strip)
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-        } catch (TreeException e) {
-            if (e.error() == TreeError.ENOENT) {
-                return List.of();
-            }
-            throw e;
-        }
+        return new String(tree.contentOrEmpty(path(id)), UTF_8)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     private static String path(long id) {

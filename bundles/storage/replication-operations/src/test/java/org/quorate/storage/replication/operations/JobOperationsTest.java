@@ -45,7 +45,7 @@ class JobOperationsTest {
                             Optional.empty(),
                             Map.of()))),
             fake(ClusterTree.class, (_, method, arguments) -> {
-                if (method.getName().equals("content")) {
+                if (method.getName().equals("contentOrEmpty")) {
                     return file.getBytes(UTF_8);
                 }
                 file = new String(((FileEdit<?>) arguments[1]).apply(file.getBytes(UTF_8)), UTF_8);

@@ -1,32 +1,21 @@
-package org.quorate.guest.qemu;
+package org.quorate.pve.edit;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.quorate.filter.Firewall;
 import org.quorate.filter.GuestPort;
-import org.quorate.guest.qemu.config.Host.Tap;
-import org.quorate.guest.qemu.config.Nic;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
-/** Loads the firewall rules of a VM before its interfaces exist. Either service may be absent. */
-record GuestFirewall(@Nullable Firewall firewall, @Nullable ClusterTree tree) {
-    /** Returns the taps of the NICs with {@code firewall=1}. */
-    static List<GuestPort> ports(List<Nic> nics, Map<String, Tap> taps) {
-        return nics.stream()
-                .filter(Nic::firewall)
-                .map(nic -> new GuestPort(
-                        nic.index(), Objects.requireNonNull(taps.get(nic.key())).name(), nic.mac(), List.of()))
-                .toList();
-    }
+/** Loads the firewall rules of a guest before its interfaces exist. Either service may be absent. */
+public record GuestFirewall(
+        @Nullable Firewall firewall, @Nullable ClusterTree tree) {
 
-    /** Fails if the VM relies on rules that this node cannot load. */
-    void attach(long guest, List<GuestPort> ports) throws IOException, InterruptedException {
+    /** Fails if the guest relies on rules that this node cannot load. */
+    public void attach(long guest, List<GuestPort> ports) throws IOException, InterruptedException {
         var file = FirewallFile.ofGuest(guest);
         if (firewall != null) {
             firewall.attach(guest, ports);
