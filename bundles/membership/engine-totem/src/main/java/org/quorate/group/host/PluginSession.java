@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -22,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
-import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginWatch;
-import org.quorate.ring.AuthenticationFailures;
-import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.SharedSockets;
 import org.quorate.spi.transport.Transport;
@@ -39,24 +34,18 @@ import org.quorate.totem.frame.FrameCodec;
  * thread exchanges frames with the session through bounded queues, and waits only to open, reconfigure or close it. The first fault ends
  * the session.
  */
-final class PluginSession implements GuardedSession {
+final class PluginSession extends GuardedSession {
     /** Frames beyond this are dropped, as by a full socket buffer. */
     private static final int MAX_QUEUED_BYTES = 8 << 20;
 
     private static final int OVERHEAD_BYTES = 100;
-
-    /** The longest wait in {@code receive}, and the interval at which the state of the links is read. */
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** How long a failed session gets to release its sockets before the next one is opened. */
     private static final Duration GRACE = Duration.ofMillis(200);
 
     private record Command(String method, Consumer<TransportSession> call) {}
 
-    private final PluginOrigin origin;
-    private final Duration timeout;
     private final Runnable onFault;
-    private final PluginInbox inbox;
     private final PluginWatch ioWatch;
     private final PluginWatch wakeupWatch;
     private final Thread io;
@@ -74,9 +63,7 @@ final class PluginSession implements GuardedSession {
     /** Completes with the reason if the plugin has declined to open. */
     private final CompletableFuture<Optional<String>> opened = new CompletableFuture<>();
 
-    private final CompletableFuture<String> fault = new CompletableFuture<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
-    private final PluginLinks links = new PluginLinks();
     private volatile boolean ending;
     private volatile boolean sharesSockets;
     private boolean unflushed;
@@ -93,10 +80,8 @@ final class PluginSession implements GuardedSession {
             FrameReceiver receiver,
             Duration timeout,
             Runnable onFault) {
-        this.origin = PluginOrigin.of(transport);
-        this.timeout = timeout;
+        super(transport, receiver, timeout);
         this.onFault = onFault;
-        this.inbox = new PluginInbox(receiver);
         this.ioWatch = new PluginWatch(origin, timeout, this::fail);
         this.wakeupWatch = new PluginWatch(origin, timeout, this::fail);
         var threads = Thread.ofPlatform().daemon();
@@ -107,7 +92,7 @@ final class PluginSession implements GuardedSession {
     // ---- on the ring thread
 
     @Override
-    public void open() throws IOException {
+    void open() throws IOException {
         io.start();
         waker.start();
         var declined = await("Transport.open", opened).orElseGet(() -> Optional.of(fault.join()));
@@ -123,12 +108,7 @@ final class PluginSession implements GuardedSession {
     }
 
     @Override
-    public boolean hasFailed() {
-        return fault.isDone();
-    }
-
-    @Override
-    public boolean isAlive() {
+    boolean isAlive() {
         return io.isAlive() || waker.isAlive();
     }
 
@@ -183,50 +163,13 @@ final class PluginSession implements GuardedSession {
     }
 
     @Override
-    public boolean canUpdate(TransportSettings next) {
-        return ask("canUpdate", plugin -> plugin.canUpdate(next)).orElse(false);
-    }
-
-    @Override
-    public void update(TransportSettings next) throws IOException {
-        var declined = ask("update", plugin -> {
-                    try {
-                        plugin.update(next);
-                        return Optional.<String>empty();
-                    } catch (IOException e) {
-                        return Optional.of(String.valueOf(e.getMessage()));
-                    }
-                })
-                .orElseGet(() -> Optional.of(fault.join()));
-        if (declined.isPresent()) {
-            throw new IOException(declined.get());
-        }
-        var _ = ask("links", this::readLinks); // the caller decides by the links of the new settings
-    }
-
-    @Override
-    public byte[] handOver() {
-        return ask("handOver", TransportSession::handOver).orElse(new byte[0]);
+    void refreshLinks() {
+        var _ = ask("links", this::readLinks);
     }
 
     @Override
     public void takeOver(byte[] handedOver) {
         submit(new Command("takeOver", plugin -> plugin.takeOver(handedOver)));
-    }
-
-    @Override
-    public List<LinkStatus> links() {
-        return links.links();
-    }
-
-    @Override
-    public List<AuthenticationFailures> authenticationFailures() {
-        return links.failures();
-    }
-
-    @Override
-    public Map<Integer, String> linkProblems() {
-        return links.problems();
     }
 
     /** Sends the queued frames first. */
@@ -241,17 +184,10 @@ final class PluginSession implements GuardedSession {
                 .join();
     }
 
-    /** Returns an empty result after a fault. */
-    private <T> Optional<T> ask(String method, Function<TransportSession, @Nullable T> call) {
+    @Override
+    <T> Optional<T> ask(String method, Function<TransportSession, @Nullable T> call) {
         var result = new CompletableFuture<T>();
-        submit(new Command(method, plugin -> {
-            var value = call.apply(plugin);
-            if (value == null) {
-                returnedNull("TransportSession." + method);
-            } else {
-                result.complete(value);
-            }
-        }));
+        submit(new Command(method, plugin -> answer(method, call.apply(plugin), result)));
         return await("TransportSession." + method, result);
     }
 
@@ -269,11 +205,8 @@ final class PluginSession implements GuardedSession {
 
     // ---- from any thread
 
-    private void returnedNull(String operation) {
-        fail(PluginFaults.report(origin, operation + " returned null", null));
-    }
-
-    private void fail(PluginFaultException reason) {
+    @Override
+    void fail(PluginFaultException reason) {
         ending = true;
         if (fault.complete(String.valueOf(reason.getMessage()))) {
             wakeups.release();
@@ -345,10 +278,6 @@ final class PluginSession implements GuardedSession {
         if (!ending) {
             ioWatch.run("TransportSession." + method, action);
         }
-    }
-
-    private boolean readLinks(TransportSession plugin) {
-        return links.read(plugin, this::returnedNull);
     }
 
     private void runWaker() {

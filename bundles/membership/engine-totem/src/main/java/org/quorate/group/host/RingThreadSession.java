@@ -2,23 +2,15 @@ package org.quorate.group.host;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginFaultException;
-import org.quorate.containment.PluginFaults;
-import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginWatch;
-import org.quorate.ring.AuthenticationFailures;
-import org.quorate.ring.LinkStatus;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.SharedSockets;
 import org.quorate.spi.transport.Transport;
@@ -31,22 +23,14 @@ import org.quorate.threads.Supervised;
  * has returned, so that the ring's own work is not attributed to the plugin. A second thread calls {@code wakeup}, so that the plugin cannot
  * block a sender.
  */
-final class RingThreadSession implements GuardedSession {
-    /** The longest wait in {@code receive}, and the interval at which the state of the links is read. */
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
+final class RingThreadSession extends GuardedSession {
     private final Transport transport;
     private final TransportSettings settings;
-    private final PluginOrigin origin;
-    private final Duration timeout;
     private final Runnable onFault;
     private final Consumer<String> fatal;
-    private final PluginInbox inbox;
     private final RingThreadWatch watch;
     private final Thread waker;
-    private final PluginLinks links = new PluginLinks();
     private final Semaphore wakeups = new Semaphore(0);
-    private final CompletableFuture<String> fault = new CompletableFuture<>();
     private volatile @Nullable TransportSession session;
     private long linksDue = System.nanoTime();
 
@@ -62,13 +46,11 @@ final class RingThreadSession implements GuardedSession {
             FrameReceiver receiver,
             Runnable onFault,
             Consumer<String> fatal) {
+        super(transport, receiver, SessionOpener.pluginTimeout(settings));
         this.transport = transport;
         this.settings = settings;
-        this.origin = PluginOrigin.of(transport);
-        this.timeout = SessionOpener.pluginTimeout(settings);
         this.onFault = onFault;
         this.fatal = fatal;
-        this.inbox = new PluginInbox(receiver);
         this.watch = new RingThreadWatch(origin, timeout, this::fail, fatal);
         this.waker = Thread.ofPlatform()
                 .daemon()
@@ -77,12 +59,12 @@ final class RingThreadSession implements GuardedSession {
     }
 
     @Override
-    public void open() throws IOException {
+    void open() throws IOException {
         var declined = new AtomicReference<String>();
         watch.run(
                 "Transport.open",
                 () -> SharedSockets.observe(() -> this::callListener, () -> openPlugin(declined::set)));
-        readLinks(); // without receive: a session that is only opened for a test must not contact other nodes
+        refreshLinks(); // without receive: a session that is only opened for a test must not contact other nodes
         if (hasFailed() || session == null) {
             close();
             throw new IOException(hasFailed() ? fault.join() : declined.get());
@@ -108,12 +90,7 @@ final class RingThreadSession implements GuardedSession {
     }
 
     @Override
-    public boolean hasFailed() {
-        return fault.isDone();
-    }
-
-    @Override
-    public boolean isAlive() {
+    boolean isAlive() {
         return waker.isAlive();
     }
 
@@ -125,13 +102,14 @@ final class RingThreadSession implements GuardedSession {
 
     private void poll(long waitNanos) {
         if (System.nanoTime() - linksDue >= 0) {
-            readLinks();
+            refreshLinks();
         }
         call("receive", plugin -> plugin.receive(waitNanos));
     }
 
-    private void readLinks() {
-        call("links", plugin -> links.read(plugin, this::returnedNull));
+    @Override
+    void refreshLinks() {
+        call("links", this::readLinks);
         linksDue = System.nanoTime() + POLL_NANOS;
     }
 
@@ -158,50 +136,8 @@ final class RingThreadSession implements GuardedSession {
     }
 
     @Override
-    public boolean canUpdate(TransportSettings next) {
-        return ask("canUpdate", plugin -> plugin.canUpdate(next)).orElse(false);
-    }
-
-    @Override
-    public void update(TransportSettings next) throws IOException {
-        var declined = ask("update", plugin -> {
-                    try {
-                        plugin.update(next);
-                        return Optional.<String>empty();
-                    } catch (IOException e) {
-                        return Optional.of(String.valueOf(e.getMessage()));
-                    }
-                })
-                .orElseGet(() -> Optional.of(fault.getNow("the session is closed")));
-        if (declined.isPresent()) {
-            throw new IOException(declined.get());
-        }
-        readLinks(); // the caller decides by the links of the new settings
-    }
-
-    @Override
-    public byte[] handOver() {
-        return ask("handOver", TransportSession::handOver).orElse(new byte[0]);
-    }
-
-    @Override
     public void takeOver(byte[] handedOver) {
         call("takeOver", plugin -> plugin.takeOver(handedOver));
-    }
-
-    @Override
-    public List<LinkStatus> links() {
-        return links.links();
-    }
-
-    @Override
-    public List<AuthenticationFailures> authenticationFailures() {
-        return links.failures();
-    }
-
-    @Override
-    public Map<Integer, String> linkProblems() {
-        return links.problems();
     }
 
     @Override
@@ -226,25 +162,15 @@ final class RingThreadSession implements GuardedSession {
         }
     }
 
-    /** Returns an empty result after a fault. */
-    private <T> Optional<T> ask(String method, Function<TransportSession, @Nullable T> question) {
+    @Override
+    <T> Optional<T> ask(String method, Function<TransportSession, @Nullable T> question) {
         var result = new CompletableFuture<T>();
-        call(method, plugin -> {
-            var value = question.apply(plugin);
-            if (value == null) {
-                returnedNull("TransportSession." + method);
-            } else {
-                result.complete(value);
-            }
-        });
+        call(method, plugin -> answer(method, question.apply(plugin), result));
         return result.isDone() && !hasFailed() ? Optional.of(result.join()) : Optional.empty();
     }
 
-    private void returnedNull(String operation) {
-        fail(PluginFaults.report(origin, operation + " returned null", null));
-    }
-
-    private void fail(PluginFaultException reason) {
+    @Override
+    void fail(PluginFaultException reason) {
         if (fault.complete(String.valueOf(reason.getMessage()))) {
             onFault.run();
         }
