@@ -124,16 +124,6 @@ public final class ConfigurationCheck {
         }
     }
 
-    /** Whether the address can be bound at this moment. */
-    static boolean isFree(InetSocketAddress address) {
-        try {
-            bind(address);
-            return true;
-        } catch (SocketException _) {
-            return false;
-        }
-    }
-
     private static void bind(InetSocketAddress address) throws SocketException {
         DatagramSocket socket = new DatagramSocket(null);
         try (socket) {

@@ -41,10 +41,6 @@ final class Tunnel implements AutoCloseable {
         Thread.ofPlatform().daemon().name("quorate-migration-tunnel").start(Supervised.logged(this::accept));
     }
 
-    Path path() {
-        return path;
-    }
-
     /** Returns why the tunnel broke, which the program that used it cannot know. */
     Optional<String> failure() {
         return Optional.ofNullable(failure);

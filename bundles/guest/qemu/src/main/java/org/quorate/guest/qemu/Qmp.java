@@ -91,7 +91,7 @@ public final class Qmp implements AutoCloseable {
                 reply = read(deadline);
             }
             if (reply.get("error") instanceof JsonObject error) {
-                throw new QmpException(command, error.getString("class", ""), error.getString("desc", ""));
+                throw new QmpException(command, error.getString("desc", ""));
             }
             return reply.getOrDefault("return", JsonValue.NULL);
         } catch (SocketTimeoutException _) {

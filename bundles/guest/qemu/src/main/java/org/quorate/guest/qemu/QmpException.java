@@ -6,15 +6,7 @@ import java.io.IOException;
 public final class QmpException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final String errorClass;
-
-    QmpException(String command, String errorClass, String description) {
+    QmpException(String command, String description) {
         super("QEMU refused " + command + ": " + description);
-        this.errorClass = errorClass;
-    }
-
-    /** Returns QMP's class of the error, such as {@code GenericError} or {@code DeviceNotFound}. */
-    public String errorClass() {
-        return errorClass;
     }
 }
