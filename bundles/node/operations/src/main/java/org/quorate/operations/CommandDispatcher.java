@@ -92,7 +92,7 @@ public final class CommandDispatcher {
         var outcome = "failed";
         try {
             line = new CommandLine(syntax, rest);
-            var values = target.command.withPrompted(line.values(), context);
+            var values = target.command.withPrompted(binding.relaxed(line.values()), context);
             binding.validate(values);
             usage = "";
             var result = target.provider.call(binding, context, values, () -> new Subpaths(List.of()));

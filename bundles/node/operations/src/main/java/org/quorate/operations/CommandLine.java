@@ -24,6 +24,9 @@ import org.quorate.spi.operation.OperationException;
 public final class CommandLine {
     private static final Pattern OPTION = Pattern.compile("(?s)(--?([A-Za-z][\\w.-]*))(?:=(.*))?");
 
+    /** The programs in which an empty value sets a flag, as it does in their configuration files. */
+    private static final Set<String> EMPTY_IS_TRUE = Set.of("qm", "pct", "pvenode", "pvesm", "pvesr", "ha-manager");
+
     /** One value, with the text that preceded it on the line. */
     private record Item(String name, String prefix, Optional<String> value) {}
 
@@ -45,7 +48,7 @@ public final class CommandLine {
         while (!rest.isEmpty()) {
             var argument = rest.remove();
             var option = OPTION.matcher(argument);
-            if (!onlyOperands && argument.equals("--")) {
+            if (!onlyOperands && argument.equals("--") && !isLastOperand()) {
                 onlyOperands = true;
             } else if (!onlyOperands
                     && option.matches()
@@ -57,33 +60,67 @@ public final class CommandLine {
         }
     }
 
+    /** In {@code tree put FILE --}, the dashes are the text. */
+    private boolean isLastOperand() {
+        return rest.isEmpty()
+                && !operands.isEmpty()
+                && !syntax.open()
+                && syntax.options().isEmpty();
+    }
+
     private void option(String typed, String spelling, @Nullable String attached) {
         var known = find(spelling);
         if (known.isEmpty() && !syntax.open()) {
             throw invalid("unknown option " + typed);
         }
         var name = known.map(Argument::name).orElse(spelling);
+        boolean flag = known.filter(Argument::isFlag).isPresent();
         if (attached != null) {
-            if (known.filter(Argument::isFlag).isPresent()
-                    && Rule.bool(attached).isEmpty()) {
+            if (flag && !isBoolean(attached)) {
                 throw OperationException.invalid(name, "must be 0 or 1");
             }
-            items.add(new Item(name, typed + "=", Optional.of(attached)));
-        } else if (known.filter(Argument::isFlag).isPresent() && !flagHasValue()) {
+            items.add(new Item(name, typed + "=", value(attached, flag)));
+        } else if (flag && !flagHasValue()) {
             items.add(new Item(name, typed, Optional.empty()));
         } else if (rest.isEmpty()) {
             throw invalid(typed + " needs a value");
         } else {
-            items.add(new Item(name, typed + " ", Optional.of(rest.remove())));
+            items.add(new Item(name, typed + " ", value(rest.remove(), flag)));
         }
     }
 
     /** In {@code --yes 1}, the 1 is an operand if a required one would otherwise be missing. */
     private boolean flagHasValue() {
         return !rest.isEmpty()
-                && Rule.bool(rest.element()).isPresent()
-                && rest.stream().filter(next -> !OPTION.matcher(next).matches()).count()
+                && isBoolean(rest.element())
+                && remainingOperands()
                         > operands.stream().filter(Argument::required).count();
+    }
+
+    /** Counts the remaining arguments that are neither an option nor its required value. */
+    private int remainingOperands() {
+        int count = 0;
+        for (var arguments = rest.iterator(); arguments.hasNext(); ) {
+            var option = OPTION.matcher(arguments.next());
+            if (!option.matches()) {
+                count++;
+            } else if (option.group(3) == null
+                    && find(option.group(2)).filter(Argument::isFlag).isEmpty()
+                    && arguments.hasNext()) {
+                arguments.next();
+            }
+        }
+        return count;
+    }
+
+    private boolean isBoolean(String text) {
+        return text.isEmpty()
+                ? EMPTY_IS_TRUE.contains(syntax.words().getFirst())
+                : Rule.bool(text).isPresent();
+    }
+
+    private static Optional<String> value(String text, boolean flag) {
+        return flag && text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
     private Optional<Argument> find(String spelling) {

@@ -69,6 +69,12 @@ class DispatchersTest {
             }
         }
 
+        @Operation("Resolve.")
+        @Command("disk resolve {name}")
+        public String resolve(@Field("name") String name, @Field("node") String keep, @Field("yes") boolean yes) {
+            return name + " " + keep + " " + yes;
+        }
+
         @Operation("List paths.")
         @Route("GET /nodes/{node}")
         public List<String> index(Subpaths below) {
@@ -76,6 +82,7 @@ class DispatchersTest {
         }
 
         @Operation("Echo.")
+        @Command("file echo {path}")
         @Route("GET /files/{path...}")
         @Route(value = "GET /files/root", fixed = "path=/")
         public String echo(@Field("path") String path) {
@@ -132,6 +139,7 @@ class DispatchersTest {
         disk attach 100 --size 1      | unknown option --size
         disk attach 100 --mode        | --mode needs a value
         disk attach 100 --mode x      | must be one of read-only, full
+        disk attach 100 --force=      | force: must be 0 or 1
         disk attach 100 -f -f         | force: is specified 2 times
         old disk attach 100 --force 0 | unknown option --force
         old disk detach               | expected one of these commands: attach
@@ -141,6 +149,14 @@ class DispatchersTest {
         assertThatThrownBy(() -> calls.command(line.split(" ")))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void anOperandMayLookLikeABooleanOrAnOption() throws Exception {
+        assertThat(calls.command("disk", "resolve", "--yes", "0", "--keep", "n1"))
+                .isEqualTo("0 n1 true");
+        assertThat(calls.command("file", "echo", "--")).isEqualTo("--");
+        assertThat(calls.command("file", "echo", "--", "-x")).isEqualTo("-x");
     }
 
     @Test
@@ -180,6 +196,12 @@ class DispatchersTest {
                         "root@pam POST keys: 200 (cipassword=*** size=1)",
                         "root@pam POST keys: 409",
                         "root@pam key:set pasword=***: failed");
+    }
+
+    @Test
+    void theEnvironmentAndArgumentsOfAGuestAreNotRecorded() throws Exception {
+        calls.request(new RootCaller(), "POST /keys", "env=PIN=1234", "args=-object secret,data=1234");
+        assertThat(records).containsExactly("root@pam POST keys: 200 (args=*** env=***)");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
             switch (argument) {
                 case null -> throw new CommandFailedException(name + ": an argument has no value; check its variable");
                 case Collection<?> list -> list.forEach(element -> texts.add(String.valueOf(element)));
+                case Object[] array -> Stream.of(array).map(String::valueOf).forEach(texts::add);
                 default -> texts.add(argument.toString());
             }
         }

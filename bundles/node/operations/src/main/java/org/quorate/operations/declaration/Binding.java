@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
 import org.quorate.spi.operation.Keys;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.ReadOnly;
@@ -27,7 +28,8 @@ public final class Binding {
     /** The parameter that names the node of a route below {@link RouteBinding#NODE_PREFIX}. */
     public static final String NODE = "node";
 
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)pass|secret|token|keys?$|keyring|proxy");
+    private static final Pattern SECRET_NAME =
+            Pattern.compile("(?i)pass|secret|token|keys?$|keyring|proxy|^env$|^args$");
 
     private record OnNode(@Field("node name") String node) {}
 
@@ -44,14 +46,16 @@ public final class Binding {
             Optional<View> view,
             String[] defaults,
             String[] constants,
-            boolean onNode) {
+            boolean onNode,
+            boolean command) {
         this.method = method;
         this.description = description;
         this.view = view;
-        signature = new Signature(method);
+        signature = new Signature(method, command);
         var rules = new LinkedHashMap<>(signature.rules);
         if (onNode) {
-            rules.putIfAbsent(NODE, Rule.of(Signature.fields(OnNode.class).getFirst(), String.class, String.class));
+            rules.putIfAbsent(
+                    NODE, Rule.of(Signature.fields(OnNode.class).getFirst(), String.class, String.class, false));
         }
         for (var entry : defaults) {
             var pair = entry.split("=", 2);
@@ -128,6 +132,27 @@ public final class Binding {
                         .filter(open -> !open.isAnnotationPresent(Secret.class))
                         .isPresent()
                 && !SECRET_NAME.matcher(name).find();
+    }
+
+    /** Applies {@link Lenient} to the repeated keys and empty numbers of a command line. */
+    public Map<String, List<String>> relaxed(Map<String, List<String>> given) {
+        boolean lastApplies = signature
+                .open
+                .filter(open -> open.isAnnotationPresent(Lenient.class))
+                .isPresent();
+        var values = new HashMap<>(given);
+        given.forEach((name, texts) -> {
+            var rule = declaration.parameters().get(name);
+            if (lastApplies && (rule == null || (rule.optional() && !rule.repeated()))) {
+                values.put(name, List.of(texts.getLast()));
+            } else if (rule != null && rule.isRemoval(texts)) {
+                values.remove(name);
+                if (declaration.parameters().containsKey("delete")) {
+                    values.merge("delete", List.of(name), (keys, _) -> List.of(String.join(",", keys) + "," + name));
+                }
+            }
+        });
+        return values;
     }
 
     /** Refuses a caller that lacks the declared privilege. */

@@ -61,7 +61,8 @@ public record Declarations(List<RouteBinding> routes, List<CommandBinding> comma
                             view(provider, route.view(), method),
                             route.defaults(),
                             route.fixed(),
-                            text.contains(" " + RouteBinding.NODE_PREFIX))));
+                            text.contains(" " + RouteBinding.NODE_PREFIX),
+                            false)));
         }
         for (var command : method.getAnnotationsByType(Command.class)) {
             commands.addAll(CommandBinding.parse(
@@ -73,7 +74,8 @@ public record Declarations(List<RouteBinding> routes, List<CommandBinding> comma
                             view(provider, command.view(), method),
                             command.defaults(),
                             command.fixed(),
-                            false)));
+                            false,
+                            true)));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.spi.operation.Alias;
 import org.quorate.spi.operation.Default;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.rest.Field;
 
@@ -19,6 +20,7 @@ import org.quorate.spi.rest.Field;
  *
  * @param field the constraints; those of the component for a value type
  * @param type the type of one value
+ * @param lenient whether {@link Lenient} applies
  * @param fallback the value of an omitted parameter
  */
 public record Rule(
@@ -28,6 +30,7 @@ public record Rule(
         boolean optional,
         boolean repeated,
         boolean secret,
+        boolean lenient,
         Optional<String> fallback,
         List<String> aliases) {
     private static final Set<Class<?>> INTEGERS = Set.of(int.class, Integer.class);
@@ -44,11 +47,12 @@ public record Rule(
                 field.optional(),
                 false,
                 false,
+                false,
                 Optional.empty(),
                 List.of());
     }
 
-    static Rule of(AnnotatedElement element, Class<?> declared, Type generic) {
+    static Rule of(AnnotatedElement element, Class<?> declared, Type generic, boolean command) {
         var own = element.getAnnotation(Field.class);
         boolean wrapped = declared == Optional.class || declared == List.class;
         var type = wrapped
@@ -56,9 +60,9 @@ public record Rule(
                         && wrapper.getActualTypeArguments()[0] instanceof Class<?> inner
                 ? inner
                 : declared;
-        var field = type.isRecord() && type.getRecordComponents().length == 1
-                ? Signature.fields(type).getFirst().getAnnotation(Field.class)
-                : isScalar(type) || type.isEnum() ? own : null;
+        boolean valueType = type.isRecord() && type.getRecordComponents().length == 1;
+        AnnotatedElement constrained = valueType ? Signature.fields(type).getFirst() : element;
+        var field = valueType || isScalar(type) || type.isEnum() ? constrained.getAnnotation(Field.class) : null;
         if (field == null) {
             throw new IllegalArgumentException("a parameter cannot have the type " + generic.getTypeName());
         }
@@ -71,6 +75,7 @@ public record Rule(
                 own.optional() || declared == Optional.class || declared == boolean.class || fallback.isPresent(),
                 declared == List.class,
                 element.isAnnotationPresent(Secret.class),
+                command && constrained.isAnnotationPresent(Lenient.class),
                 fallback,
                 alias == null ? List.of() : List.of(alias.value()));
     }
@@ -86,7 +91,7 @@ public record Rule(
     }
 
     Rule withFallback(String value) {
-        return new Rule(field, type, description, true, repeated, secret, Optional.of(value), aliases);
+        return new Rule(field, type, description, true, repeated, secret, lenient, Optional.of(value), aliases);
     }
 
     /** Returns whether the parameter is a boolean. */
@@ -103,6 +108,11 @@ public record Rule(
                     .toList();
         }
         return field.pattern().matches("[\\w|-]+") ? List.of(field.pattern().split("\\|", -1)) : List.of();
+    }
+
+    /** Returns whether the values ask for the removal of a number. */
+    boolean isRemoval(List<String> values) {
+        return lenient && NUMBERS.contains(scalar()) && values.equals(List.of(""));
     }
 
     private Class<?> scalar() {
@@ -149,6 +159,9 @@ public record Rule(
     }
 
     private Object text(String value) {
+        if (lenient && (value.isEmpty() || choices().isEmpty())) {
+            return value;
+        }
         require(
                 value.length() <= field.longest(),
                 "has " + value.length() + " characters, at most " + field.longest() + " are allowed");

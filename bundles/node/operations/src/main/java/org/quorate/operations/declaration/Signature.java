@@ -41,8 +41,10 @@ final class Signature {
     Optional<AnnotatedElement> open = Optional.empty();
 
     private final List<Source> sources = new ArrayList<>();
+    private final boolean command;
 
-    Signature(Method method) {
+    Signature(Method method, boolean command) {
+        this.command = command;
         for (var parameter : method.getParameters()) {
             sources.add(source(
                     parameter,
@@ -63,7 +65,7 @@ final class Signature {
     private Source source(AnnotatedElement element, String javaName, Class<?> type, Type generic) {
         if (element.isAnnotationPresent(Field.class)) {
             var name = element.getAnnotation(Name.class);
-            return value(name == null ? javaName : name.value(), type, Rule.of(element, type, generic));
+            return value(name == null ? javaName : name.value(), type, Rule.of(element, type, generic, command));
         } else if (type == Caller.class) {
             return input -> input.context().caller();
         } else if (type == OperationContext.class) {
