@@ -15,6 +15,7 @@ import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Numeric;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
@@ -58,6 +59,7 @@ public final class HaGroupOperations extends HaProvider implements OperationProv
             @Field(value = "section type", pattern = "group", rule = "'group'")
             Optional<String> type,
 
+            @Lenient
             @Field(value = "nodes with optional priorities, such as n1:2,n2", longest = SectionValues.MAX_LIST_CHARS)
             Optional<String> nodes,
 
@@ -66,7 +68,8 @@ public final class HaGroupOperations extends HaProvider implements OperationProv
             @Field("do not move services to a node with a higher priority")
             Optional<Boolean> nofailback,
 
-            @Field(value = "comment", longest = 4096) Optional<String> comment) {
+            @Lenient @Field(value = "comment", longest = 4096)
+            Optional<String> comment) {
         Map<String, String> given() {
             var given = new LinkedHashMap<String, String>();
             SectionValues.put(given, "comment", comment);

@@ -95,6 +95,7 @@ abstract class HaProvider {
         if (context.isCommand() && changes.isEmpty()) {
             throw new OperationException(OperationException.Kind.INVALID, "no option is given; --help lists them");
         }
+        digest.refuseEmpty(context);
         ha().editor().update(file, id, changes, digest.expected());
     }
 

@@ -20,6 +20,7 @@ import org.quorate.pve.formats.Values;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Numeric;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
@@ -70,9 +71,10 @@ public final class HaRuleOperations extends HaProvider implements OperationProvi
 
     /** The keys of a rule. */
     public record RuleKeys(
-            @Field(value = "comma-separated service IDs", longest = SectionValues.MAX_LIST_CHARS)
+            @Lenient @Field(value = "comma-separated service IDs", longest = SectionValues.MAX_LIST_CHARS)
             Optional<String> resources,
 
+            @Lenient
             @Field(
                     value = "node affinity: nodes with optional priorities, such as n1:2,n2",
                     longest = SectionValues.MAX_LIST_CHARS)
@@ -88,7 +90,7 @@ public final class HaRuleOperations extends HaProvider implements OperationProvi
 
             @Field("do not apply the rule") Optional<Boolean> disable,
 
-            @Field(value = "comment", pattern = "(?s).*", longest = 4096)
+            @Lenient @Field(value = "comment", pattern = "(?s).*", longest = 4096)
             Optional<String> comment) {}
 
     /** Creates the operations. */
@@ -158,8 +160,10 @@ public final class HaRuleOperations extends HaProvider implements OperationProvi
             throws HaRefusedException, InterruptedException {
         var current = show(rule);
         if (!type.orElse(current.type).equals(current.type)) {
-            throw OperationException.invalid(
-                    "type", "must be '" + current.type + "'; the type of a rule cannot change");
+            var problem = "must be '" + current.type + "'; the type of a rule cannot change";
+            throw context.isCommand()
+                    ? OperationException.conflict("type: " + problem)
+                    : OperationException.invalid("type", problem);
         }
         var changes = update.changes(
                 given(context, current.type, keys),

@@ -13,6 +13,7 @@ import org.quorate.ha.HaSection;
 import org.quorate.node.demand.Demands;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.JsonName;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Name;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
@@ -48,7 +49,7 @@ public final class RequestOperations extends HaProvider implements OperationProv
     public void migrate(
             OperationContext context,
             @Field(ServiceId.HELP) ServiceId sid,
-            @Field(value = "target node", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node)
+            @Lenient @Field(value = "target node", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node)
             throws HaRefusedException, InterruptedException {
         ha().migrate(resolve(context, sid), node);
     }
@@ -62,7 +63,7 @@ public final class RequestOperations extends HaProvider implements OperationProv
     public void relocate(
             OperationContext context,
             @Field(ServiceId.HELP) ServiceId sid,
-            @Field(value = "target node", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node)
+            @Lenient @Field(value = "target node", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node)
             throws HaRefusedException, InterruptedException {
         ha().relocate(resolve(context, sid), node);
     }
@@ -87,7 +88,7 @@ public final class RequestOperations extends HaProvider implements OperationProv
     @Command(value = "ha-manager crm-command node-maintenance disable {node}", fixed = "enable=0", view = "done")
     @Allowed(CONSOLE)
     public void maintenance(
-            @Field(value = "node name", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node,
+            @Lenient @Field(value = "node name", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node,
             @Field("1 starts maintenance, 0 ends it") Boolean enable)
             throws HaRefusedException, InterruptedException {
         ha().maintenance(node, enable);

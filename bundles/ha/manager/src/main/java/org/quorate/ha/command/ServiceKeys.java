@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.access.Caller;
 import org.quorate.spi.operation.Keys;
+import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Name;
 import org.quorate.spi.operation.OpenParameters;
 import org.quorate.spi.operation.OperationException;
@@ -15,23 +16,24 @@ import org.quorate.spi.rest.Field;
 
 /** The keys of a service, as the routes and {@code ha-manager} take them. */
 public record ServiceKeys(
+        @Lenient
         @Field(
                 value = STATE,
                 pattern = "started|stopped|enabled|disabled|ignored",
                 rule = "'started', 'stopped', 'disabled' or 'ignored'")
         Optional<String> state,
 
-        @Field(value = GROUP, pattern = "(" + SectionName.PATTERN + ")?", rule = SectionName.RULE)
+        @Lenient @Field(value = GROUP, pattern = "(" + SectionName.PATTERN + ")?", rule = SectionName.RULE)
         Optional<String> group,
 
-        @Name("max_restart") @Field(value = MAX_RESTART, most = 10)
+        @Lenient @Name("max_restart") @Field(value = MAX_RESTART, most = 10)
         Optional<Integer> maxRestart,
 
-        @Name("max_relocate") @Field(value = MAX_RELOCATE, most = 10)
+        @Lenient @Name("max_relocate") @Field(value = MAX_RELOCATE, most = 10)
         Optional<Integer> maxRelocate,
 
         @Field(FAILBACK) Optional<Boolean> failback,
-        @Field(value = "comment", longest = 4096) Optional<String> comment,
+        @Lenient @Field(value = "comment", longest = 4096) Optional<String> comment,
 
         @Field(value = "service type, which must match the ID", pattern = "[a-z][a-z0-9-]*", rule = "a type such as vm")
         Optional<String> type,
@@ -60,6 +62,7 @@ public record ServiceKeys(
             @Field(STATE) Optional<String> state,
 
             @Secret
+            @Lenient
             @Keys({
                 "group GROUP: " + GROUP,
                 "max_restart COUNT: " + MAX_RESTART,

@@ -22,6 +22,7 @@ import org.quorate.node.demand.Demands;
 import org.quorate.operations.DirectCalls;
 import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
 
 class HaOperationsTest {
@@ -76,6 +77,10 @@ class HaOperationsTest {
             ha add ct:100 | configure[ct:100, {}, true]
             ha add ocf:db options=ro sid=ORCL type=a | configure[ocf:db, {options=ro, sid=ORCL, type=a}, true]
             ha set ocf:web max_restart= state= | configure[ocf:web, {max_restart=, state=}, false]
+            ha-manager set vm:100 --max_restart= --max_relocate= --state= --delete group | update[RESOURCES, vm:100, {state=, group=, max_relocate=, max_restart=}, Optional.empty]
+            ha-manager add 100 --max_restart= --failback= | configure[vm:100, {failback=1}, true]
+            ha set ocf:web a=1 state=started a=2 state=stopped | configure[ocf:web, {a=2, state=stopped}, false]
+            ha relocate ocf:web node_2 | relocate[ocf:web, node_2]
             ha maintenance disable n1 | maintenance[n1, false]
             """)
     void argumentsBecomeOneCall(String line, String call) throws Exception {
@@ -95,6 +100,10 @@ class HaOperationsTest {
             ha-manager crm-command stop 100 soon | 2 | timeout: must be a number
             ha-manager crm-command disarm-ha | 2 | resource-mode: is required
             ha-manager crm-command halt | 2 | expected one of these commands
+            ha-manager set 100 --state stopped --digest= | 1 | --digest is empty
+            ha-manager set web --state stopped | 2 | must be TYPE:NAME
+            ha-manager groupremove a/b | 1 | no such ha group
+            ha set ocf:web SERVICE=ocf:db | 1 | is specified 2 times
             ha disarm never | 1 | must be one of freeze, ignore
             ha remove ocf:web --purge --keep-running | 1 | cannot be combined
             """)
@@ -105,6 +114,20 @@ class HaOperationsTest {
                         CommandFailedException.class,
                         e -> assertThat(e.exitCode()).isEqualTo(exitCode));
         assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void onlyCommandsTakeLongCommentsAndListsOfSeveralLines() throws Exception {
+        var comment = "x".repeat(5000);
+        for (var change : List.of("comment=" + comment, "max_restart=", "state=")) {
+            assertThatThrownBy(
+                            () -> direct.request(recorder(Caller.class), "PUT /cluster/ha/resources/ocf:web", change))
+                    .isInstanceOfSatisfying(
+                            OperationException.class,
+                            e -> assertThat(e.errors()).hasSize(1));
+        }
+        direct.command("ha-manager", "groupadd", "a", "--nodes", "n1\nn2", "--comment", comment);
+        assertThat(calls).containsExactly("create[GROUPS, group:a, {comment=" + comment + ", nodes=n1,n2}]");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.pve.formats.Digest;
+import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.rest.Field;
 
@@ -33,6 +34,13 @@ public record DigestParameter(
         if (expected().filter(wanted -> !wanted.equals(Digest.of(content))).isPresent()) {
             throw OperationException.conflict("detected modified configuration: " + file
                     + " has another digest; read it again and repeat the change");
+        }
+    }
+
+    /** Refuses an empty digest in a command, where an unset shell variable would otherwise disable the check. */
+    public void refuseEmpty(OperationContext context) {
+        if (context.isCommand() && "".equals(digest)) {
+            throw OperationException.conflict("--digest is empty; give the digest of the file, or omit the option");
         }
     }
 }
