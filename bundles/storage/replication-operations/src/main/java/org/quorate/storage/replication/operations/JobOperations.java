@@ -19,6 +19,7 @@ import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.formats.SectionSyntax;
+import org.quorate.pve.formats.Values;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.Command;
@@ -66,7 +67,17 @@ public final class JobOperations implements OperationProvider {
                 "comment TEXT: description",
                 "disable: do not run the job"
             })
-            OpenParameters given) {}
+            OpenParameters given) {
+        /** Returns a modifiable copy. In a command, {@code --disable 0} removes the key. */
+        Map<String, String> values(OperationContext context) {
+            var values = new TreeMap<>(given.values());
+            if (context.isCommand()) {
+                values.computeIfPresent(
+                        "disable", (_, text) -> Values.bool(text).orElse(true) ? text : "");
+            }
+            return values;
+        }
+    }
 
     /** Creates the operations. */
     @Activate
@@ -107,9 +118,10 @@ public final class JobOperations implements OperationProvider {
             @Field("job ID, such as 100-0") JobId id,
             @Field("node name of the target") String target,
             @Field(value = "job type", pattern = "local", rule = "local") Optional<String> type,
-            JobKeys keys)
+            JobKeys keys,
+            OperationContext context)
             throws InterruptedException {
-        var given = new TreeMap<>(keys.given.values());
+        var given = keys.values(context);
         given.put("target", target);
         var values = new TreeMap<>(SchemaParameters.forCreate(ReplicationConfig.KEYS, given));
         var guest = inventory.guest(id.guest()).orElseThrow(() -> OperationException.notFound("guest " + id.guest()));
@@ -155,7 +167,8 @@ public final class JobOperations implements OperationProvider {
             throw new OperationException(
                     OperationException.Kind.INVALID, "no change is given; --help lists the options");
         }
-        change(id, update, keys.given.values());
+        update.digest().refuseEmpty(context);
+        change(id, update, keys.values(context));
     }
 
     @Operation("Enable a replication job.")

@@ -124,6 +124,7 @@ class JobOperationsTest {
                 "101-0 --rate 1",
                 "x",
                 "100-0",
+                "100-0 --rate 1 --digest=",
                 "100-0 --rate 1 --digest 0")) {
             assertThatThrownBy(() -> calls.command(("pvesr update " + line).split(" ")))
                     .as(line)
@@ -133,6 +134,8 @@ class JobOperationsTest {
         assertThat(calls.command("pvesr", "list")).asString().containsPattern("100-0 +local/b +\\*/15 +2.5 +no");
         calls.command("pvesr update 100-0 --disable 0 --delete rate,comment".split(" "));
         assertThat(calls.command("pvesr", "list")).asString().containsPattern("100-0 +local/b +\\*/15 +- +yes");
+        assertThat(file).isEqualTo(plain);
+        calls.command("pvesr", "disable", "100-0");
         calls.command("pvesr", "enable", "100-0");
         assertThat(file).isEqualTo(plain);
     }
