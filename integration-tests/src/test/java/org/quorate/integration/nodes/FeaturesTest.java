@@ -26,7 +26,7 @@ class FeaturesTest {
             cluster.awaitContent(3, "file", "core");
             var core = bundles(cluster);
             assertThat(core).contains("org.quorate.group").doesNotContain("org.quorate.ha", "org.quorate.plugins");
-            assertThat(refused(cluster, "ha:status")).contains("feature:list");
+            assertThat(refused(cluster, "ha:status")).contains("run 'quorate feature enable ha'");
 
             assertThat(Program.ofDistribution()
                             .run("pvesh", "--home", cluster.home(1).toString(), "get", "/nodes")
