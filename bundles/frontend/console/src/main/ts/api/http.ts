@@ -28,6 +28,11 @@ export class ApiError extends Error {
     super(message);
   }
 
+  /** Whether the route belongs to a feature that the node does not run. A broken service has the same status, but another message. */
+  get featureAbsent(): boolean {
+    return this.status === 503 && /^the feature \S+ is not running /.test(this.message);
+  }
+
   /** Converts anything that was thrown. */
   static of(thrown: unknown): ApiError {
     return thrown instanceof ApiError ? thrown : new ApiError(-1, thrown instanceof Error ? thrown.message : String(thrown));

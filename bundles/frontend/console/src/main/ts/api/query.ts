@@ -68,7 +68,8 @@ class Entry {
       this.state.value = { data: await get(this.path) };
     } catch (thrown) {
       const failure = ApiError.of(thrown);
-      this.state.value = { data: failure.status === 403 || failure.status === 404 ? undefined : data, error: failure };
+      const gone = failure.status === 403 || failure.status === 404 || failure.featureAbsent;
+      this.state.value = { data: gone ? undefined : data, error: failure };
     }
     const end = performance.now();
     this.busy = false;

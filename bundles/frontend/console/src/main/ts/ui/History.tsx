@@ -37,7 +37,7 @@ type Row = { time: number } & Record<string, number | undefined>;
 export function History({ path, charts }: { path: string; charts: HistoryChart[] }): VNode {
   const query = useQuery<Row[]>(withQuery(`${path}/rrddata`, { timeframe: timeframe.value }), { seconds: 30, events: false });
   return (
-    <Section title="History" actions={<TimeframeSelect />}>
+    <Section title="History" actions={!query.error?.featureAbsent && <TimeframeSelect />}>
       <Loaded query={query}>
         {(rows) => (
           <Columns>

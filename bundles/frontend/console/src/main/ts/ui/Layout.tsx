@@ -59,9 +59,17 @@ export function Failure({ error, except = [] }: { error: ApiError; except?: stri
   );
 }
 
+/** Replaces a part whose feature is not running. That is the operator's choice, not a failure. */
+export function Absent({ error }: { error: ApiError }): VNode {
+  return <Notice tone="info">{sentence(error.message)}</Notice>;
+}
+
 /** Renders the data of a query. After a failure, the last data stays below the error. */
 export function Loaded<T>({ query, children }: { query: Query<T>; children: (data: T) => ComponentChildren }): VNode {
   const { data, error } = query;
+  if (error?.featureAbsent) {
+    return <Absent error={error} />;
+  }
   // The frame's banner already reports a node that does not respond, and the login dialog an expired session.
   const reported = data !== undefined && (error?.status === 0 || error?.status === 401);
   return (

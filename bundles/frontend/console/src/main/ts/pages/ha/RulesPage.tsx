@@ -4,7 +4,7 @@ import { route, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
 import { Action } from '../../ui/Action';
-import { Loaded, Section } from '../../ui/Layout';
+import { Absent, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { changes, optionsFrom, valuesOf, type Field, type Values } from '../../ui/fields';
@@ -237,6 +237,10 @@ function Entries({ kind }: { kind: Kind }): VNode {
 }
 
 export default function RulesPage(): VNode {
+  const { error } = useQuery('cluster/ha/rules');
+  if (error?.featureAbsent) {
+    return <Absent error={error} />;
+  }
   return (
     <>
       {KINDS.map((kind) => (

@@ -5,7 +5,7 @@ import { useQuery } from '../../api/query';
 import { ROOT_EQUIVALENT } from '../../api/rights';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
-import { Loaded, Section } from '../../ui/Layout';
+import { Absent, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { Install } from './Install';
@@ -59,6 +59,9 @@ function PluginSection({ plugin: { name, rows, tone, verdict, rolledOut } }: { p
 
 export default function Plugins(): VNode {
   const query = useQuery<PluginRow[]>('cluster/plugins', { seconds: 5 });
+  if (query.error?.featureAbsent) {
+    return <Absent error={query.error} />;
+  }
   return (
     <>
       <Section title="Plugins" actions={<Install />}>

@@ -60,7 +60,8 @@ export default function Summary(): VNode {
     findings: health.data?.findings ?? [],
     connections,
     quorum: quorum.data,
-    unknown: sources.filter(([, { error }]) => error).map(([name]) => name),
+    unknown: sources.filter(([, { error }]) => error && !error.featureAbsent).map(([name]) => name),
+    absent: sources.filter(([, { error }]) => error?.featureAbsent).map(([name]) => name),
   });
   const local = status.data?.find((entry) => entry.local)?.name ?? 'this node';
   const measured = linkNumbers(connections.filter(({ measured }) => measured));

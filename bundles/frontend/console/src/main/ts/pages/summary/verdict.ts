@@ -23,6 +23,8 @@ export interface Observations {
   quorum?: Explanation;
   /** The sources that cannot be read at the moment. */
   unknown: string[];
+  /** The sources whose feature is not running. */
+  absent?: string[];
 }
 
 export interface Verdict {
@@ -58,7 +60,7 @@ function lossyLinks(connections: Connection[]): string | false {
   return lossy.length > 0 && `Packets are being lost on ${count(lossy.length, 'connection')}.`;
 }
 
-export function verdictOf({ status, findings, connections, quorum, unknown }: Observations): Verdict {
+export function verdictOf({ status, findings, connections, quorum, unknown, absent = [] }: Observations): Verdict {
   const number = (severity: string) => findings.filter((finding) => finding.severity === severity).length;
   const [critical, warnings] = [number('critical'), number('warning')];
   const cluster = status.find(({ type }) => type === 'cluster');
@@ -73,7 +75,8 @@ export function verdictOf({ status, findings, connections, quorum, unknown }: Ob
   ];
   const gap = unknown.length > 0 && `The console cannot read ${list(unknown)}.`;
   const votes = quorum && describeQuorum(quorum).text;
-  const details = [...faults, gap, votes].filter((text) => typeof text === 'string');
+  const scope = absent.length > 0 && `This node runs without the features for ${list(absent)}.`;
+  const details = [...faults, gap, votes, scope].filter((text) => typeof text === 'string');
   const subject = cluster ? `Cluster ${cluster.name}` : 'This standalone node';
 
   if ((cluster && !cluster.quorate) || quorum?.quorate === false) {

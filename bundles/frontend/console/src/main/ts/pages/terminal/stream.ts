@@ -140,7 +140,7 @@ export class Stream {
         return reply;
       } catch (thrown) {
         const error = ApiError.of(thrown);
-        if (!this.open || !TEMPORARY.includes(error.status) || waited >= GIVE_UP_MS) {
+        if (!this.open || !TEMPORARY.includes(error.status) || error.featureAbsent || waited >= GIVE_UP_MS) {
           throw error;
         }
         this.host.onTrouble(describe(error));
