@@ -12,7 +12,9 @@ test.for([
   await visitAll(tab, ['datacenter', 'node/few'], async (address) => {
     await tab.screenshot(`${options} ${address}`);
     await expectNoFailure(tab, address);
-    expect(await tab.page.getByRole('complementary', { name: 'Cluster alerts' }).allInnerTexts(), address).not.toContainEqual(expect.stringMatching(/\S/));
+    expect(await tab.page.getByRole('complementary', { name: 'Cluster alerts' }).allInnerTexts(), address).not.toContainEqual(
+      expect.stringMatching(/\S/),
+    );
   });
 
   await tab.go('datacenter/summary');

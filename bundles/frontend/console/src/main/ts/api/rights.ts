@@ -3,10 +3,11 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useQuery } from './query';
+import type { Reply } from './routes';
 import { user } from './session';
 
 /** By ACL path, each privilege with 1 if it propagates. */
-export type Privileges = Record<string, Record<string, number>>;
+export type Privileges = Reply<'GET access/permissions'>;
 
 /** A privilege with its ACL path, or `root` for what only root@pam may do. */
 export type Need = readonly [privilege: string, path: string] | 'root';

@@ -1,15 +1,8 @@
 /** Tasks, which are identified by a UPID: `UPID:NODE:PID:PSTART:START:TYPE:ID:USER:`. */
 
-export interface Task {
-  upid: string;
-  node: string;
-  type: string;
-  id?: string;
-  user: string;
-  starttime: number;
-  endtime?: number;
-  status?: string;
-}
+import type { ItemOf } from './routes';
+
+export type Task = ItemOf<'GET nodes/{node}/tasks'>;
 
 const ACTIONS: Record<string, string> = {
   start: 'Start',

@@ -2,13 +2,14 @@ import type { VNode } from 'preact';
 import { NO_RESPONSE } from '../api/http';
 import { useQuery } from '../api/query';
 import { denial } from '../api/rights';
+import type { Reply } from '../api/routes';
 import { Notice } from '../ui/Status';
 import { sentence } from '../ui/format';
 import { DATACENTER, link } from './links';
 
 /** Explains, above every page, why the cluster cannot be changed or the data is stale. */
 export function Banner(): VNode {
-  const { data: tally, error } = useQuery<{ quorate: number; present: number; required: number }>('cluster/quorate', {
+  const { data: tally, error } = useQuery<Reply<'GET cluster/quorate'>>('cluster/quorate', {
     seconds: 5,
   });
   const inquorate = tally?.quorate === 0;

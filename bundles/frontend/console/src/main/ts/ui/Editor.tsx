@@ -8,16 +8,13 @@ import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemir
 import { tags } from '@lezer/highlight';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ElementOf, Reply } from '../api/routes';
 import './editor.css';
 import { decode, encode, encodingOf } from './encoding';
 import { styleNonce } from './nonce';
 
 /** A problem in a text. Lines start at 1; without a line, it concerns the whole text. */
-export interface LineProblem {
-  line?: number;
-  severity: 'error' | 'warning';
-  message: string;
-}
+export type LineProblem = ElementOf<Reply<'POST cluster/files/check'>['problems']>;
 
 /** The common elements of the cluster's files: comments, `[SECTION]`, `key:` and `block {`. */
 const CONFIGURATION = StreamLanguage.define({
@@ -100,7 +97,7 @@ export function Editor({ label, text, onChange, problems }: Props): VNode {
     const { state } = view.current!;
     const diagnostics = (JSON.parse(marks) as LineProblem[]).flatMap(({ line, severity, message }) => {
       const { from, to } = state.doc.line(Math.max(1, Math.min(line ?? 1, state.doc.lines)));
-      return line ? [{ from, to, severity, message }] : [];
+      return line ? [{ from, to, severity: severity === 'error' ? 'error' : 'warning', message } as const] : [];
     });
     view.current!.dispatch(setDiagnostics(state, diagnostics));
   }, [marks, label, readOnly]);

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ApiError, route } from '../api/http';
 import { refreshAll } from '../api/query';
+import type { Reply } from '../api/routes';
 import { get } from '../api/session';
 import { nodeOfTask, progressOf } from '../api/tasks';
 import { Notice, Status } from './Status';
@@ -27,8 +28,11 @@ function useTask(upid: string): TaskState {
     const poll = async () => {
       let next: TaskState;
       try {
-        const { exitstatus } = await get<{ exitstatus?: string }>(`${path}/status`);
-        const added = await get<{ t: string }[]>(`${path}/log`, { start: lines.length, limit: BATCH_LINES });
+        const { exitstatus } = await get<Reply<'GET nodes/{node}/tasks/{upid}/status'>>(`${path}/status`);
+        const added = await get<Reply<'GET nodes/{node}/tasks/{upid}/log'>>(`${path}/log`, {
+          start: lines.length,
+          limit: BATCH_LINES,
+        });
         lines = [...lines, ...added.map(({ t }) => t)];
         next = { lines, exit: added.length < BATCH_LINES ? exitstatus : undefined };
       } catch (thrown) {

@@ -41,4 +41,3 @@ export async function standalone(name: string, address: string, ...options: stri
   await node.shell('pveum:passwd root@pam', `${password}\n`);
   return { node, tab: await openConsole('datacenter/summary', { url, password }) };
 }
-

@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
 import { pvesh } from '../../api/commands';
-import { route, type ApiRequest } from '../../api/http';
+import { type ApiRequest } from '../../api/http';
 import { useQuery } from '../../api/query';
+import { requestTo, type Reply } from '../../api/routes';
 import { Action, ActionDialog, Button } from '../../ui/Action';
 import { Command, Copy } from '../../ui/Copy';
 import { openDialog } from '../../ui/Dialog';
@@ -49,11 +50,13 @@ function QrCode({ text }: { text: string }): VNode {
 function enrollTotp(userid: string): void {
   const secret = randomSecret();
   const totp = totpUri(userid, secret);
-  const request = (values: Values): ApiRequest => ({
-    method: 'POST',
-    path: route`access/tfa/${userid}`,
-    params: { type: 'totp', totp, ...filled({ ...values, value: values.value?.replaceAll(' ', '') ?? '' }) },
-  });
+  const request = (values: Values): ApiRequest =>
+    requestTo('POST access/tfa/{userid}', {
+      type: 'totp',
+      totp,
+      ...filled({ ...values, value: values.value?.replaceAll(' ', '') ?? '' }),
+      userid,
+    });
   const code: Field = { name: 'value', label: 'Current code', required: true, autocomplete: 'one-time-code' };
   openDialog((close) => (
     <ActionDialog
@@ -72,13 +75,9 @@ function enrollTotp(userid: string): void {
 }
 
 function AddRecoveryKeys({ userid, exist }: { userid: string; exist: boolean }): VNode {
-  const request = (values: Values): ApiRequest => ({
-    method: 'POST',
-    path: route`access/tfa/${userid}`,
-    params: { type: 'recovery', ...values },
-  });
+  const request = (values: Values): ApiRequest => requestTo('POST access/tfa/{userid}', { type: 'recovery', ...values, userid });
   return (
-    <Action<{ recovery: string[] }>
+    <Action<Reply<'POST access/tfa/{userid}'>>
       label="Add recovery keys"
       title={`Add recovery keys for ${userid}`}
       confirm="Generate"
@@ -86,7 +85,7 @@ function AddRecoveryKeys({ userid, exist }: { userid: string; exist: boolean }):
       fields={ownPassword('password')}
       request={request}
       cli={(values) => asRoot(request(values))}
-      result={({ recovery }) => (
+      result={({ recovery = [] }) => (
         <>
           <Notice tone="warn">Store these keys in a safe place now. They are not shown again.</Notice>
           <Copy label="Recovery keys" text={recovery.join('\n')} />
@@ -99,7 +98,6 @@ function AddRecoveryKeys({ userid, exist }: { userid: string; exist: boolean }):
 }
 
 function FactorActions({ userid, factor }: { userid: string; factor: Factor }): VNode {
-  const path = route`access/tfa/${userid}/${factor.id}`;
   const name = `${factor.type === 'recovery' ? 'the recovery keys' : `the factor ${factor.description ?? factor.id}`} of ${userid}`;
   return (
     <>
@@ -110,8 +108,8 @@ function FactorActions({ userid, factor }: { userid: string; factor: Factor }): 
           confirm="Save"
           fields={[DESCRIPTION, { name: 'enable', label: 'Enabled', type: 'checkbox' }, ...ownPassword('password')]}
           initial={valuesOf(factor)}
-          request={(params) => ({ method: 'PUT', path, params })}
-          cli={(params) => asRoot({ method: 'PUT', path, params })}
+          request={(params) => requestTo('PUT access/tfa/{userid}/{id}', { ...params, userid, id: factor.id })}
+          cli={(params) => asRoot(requestTo('PUT access/tfa/{userid}/{id}', { ...params, userid, id: factor.id }))}
         />
       )}
       <Action
@@ -119,7 +117,7 @@ function FactorActions({ userid, factor }: { userid: string; factor: Factor }): 
         title={`Remove ${name}`}
         kind="danger"
         fields={ownPassword('password')}
-        request={(params) => ({ method: 'DELETE', path, params })}
+        request={(params) => requestTo('DELETE access/tfa/{userid}/{id}', { ...params, userid, id: factor.id })}
         cli={() => pveum('user tfa delete', [userid], { id: factor.id })}
       >
         <p>The login asks for a second factor as long as the user has any, including recovery keys.</p>
@@ -142,7 +140,7 @@ export function Factors({ account }: { account: User }): VNode {
           label="Unlock"
           title={`Unlock the second factors of ${userid}`}
           needs={toManage(account)}
-          request={() => ({ method: 'PUT', path: route`access/users/${userid}/unlock-tfa` })}
+          request={() => requestTo('PUT access/users/{userid}/unlock-tfa', { userid })}
           cli={() => pveum('user tfa unlock', [userid])}
         />
       )}

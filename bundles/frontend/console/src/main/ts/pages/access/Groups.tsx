@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { Need } from '../../api/rights';
+import { requestTo, type ItemOf } from '../../api/routes';
 import { DATACENTER, link } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
@@ -10,11 +10,7 @@ import { Table, type Column } from '../../ui/Table';
 import { filled } from '../../ui/fields';
 import { COMMENT, pveum, words } from './accounts';
 
-interface Group {
-  groupid: string;
-  comment?: string;
-  users?: string;
-}
+type Group = ItemOf<'GET access/groups'>;
 
 const ALLOCATE: Need = ['Group.Allocate', '/access/groups'];
 
@@ -36,7 +32,6 @@ const COLUMNS: Column<Group>[] = [
 ];
 
 function actions({ groupid, comment = '' }: Group): VNode {
-  const path = route`access/groups/${groupid}`;
   return (
     <>
       <Action
@@ -46,7 +41,7 @@ function actions({ groupid, comment = '' }: Group): VNode {
         needs={ALLOCATE}
         fields={[COMMENT]}
         initial={{ comment }}
-        request={(params) => ({ method: 'PUT', path, params })}
+        request={(params) => requestTo('PUT access/groups/{groupid}', { ...params, groupid })}
         cli={(values) => pveum('group modify', [groupid], values)}
       >
         <p>To change the members, edit each user.</p>
@@ -56,7 +51,7 @@ function actions({ groupid, comment = '' }: Group): VNode {
         title={`Remove the group ${groupid}`}
         kind="danger"
         needs={ALLOCATE}
-        request={() => ({ method: 'DELETE', path })}
+        request={() => requestTo('DELETE access/groups/{groupid}', { groupid })}
         cli={() => pveum('group delete', [groupid])}
       >
         <p>The members lose the roles that are granted to this group. Their accounts remain.</p>
@@ -73,7 +68,7 @@ export default function Groups(): VNode {
       kind="primary"
       needs={ALLOCATE}
       fields={[{ name: 'groupid', label: 'Name', required: true }, COMMENT]}
-      request={(values) => ({ method: 'POST', path: 'access/groups', params: filled(values) })}
+      request={(values) => requestTo('POST access/groups', filled(values))}
       cli={({ groupid, ...options }) => pveum('group add', [groupid], filled(options))}
     />
   );

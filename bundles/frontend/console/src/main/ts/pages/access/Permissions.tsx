@@ -3,6 +3,7 @@ import type { Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { isGuest, useResources, type Resource } from '../../api/resources';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type ItemOf } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
@@ -12,13 +13,7 @@ import { yesNo } from '../../ui/format';
 import { pveum, USERS, type User } from './accounts';
 import { anyOf, toChangeAcl } from './needs';
 
-interface AclEntry {
-  path: string;
-  type: 'user' | 'group' | 'token';
-  ugid: string;
-  roleid: string;
-  propagate: number;
-}
+type AclEntry = ItemOf<'GET access/acl'> & { type: 'user' | 'group' | 'token' };
 
 const TYPES = { user: 'User', group: 'Group', token: 'API token' };
 const AREAS = ['/', '/access', '/access/groups', '/access/realm', '/nodes', '/pool', '/storage', '/vms'];
@@ -83,7 +78,7 @@ function AddEntry(): VNode {
       needs={anyOf(ROOT_EQUIVALENT, ...paths.map(toChangeAcl))}
       fields={fields}
       initial={{ type: 'user', propagate: '1' }}
-      request={(values) => ({ method: 'PUT', path: 'access/acl', params: params(values) })}
+      request={(values) => requestTo('PUT access/acl', params(values))}
       cli={(values) => pveum('acl modify', [values.path || 'PATH'], params({ ...values, path: '' }))}
     />
   );
@@ -97,7 +92,7 @@ function actions({ path, type, ugid, roleid, propagate }: AclEntry): VNode {
       title={`Remove ${roleid} on ${path} from ${ugid}`}
       kind="danger"
       needs={toChangeAcl(path)}
-      request={() => ({ method: 'PUT', path: 'access/acl', params: { ...params, path, delete: 1 } })}
+      request={() => requestTo('PUT access/acl', { ...params, path, delete: 1 })}
       cli={() => pveum('acl delete', [path], params)}
     />
   );

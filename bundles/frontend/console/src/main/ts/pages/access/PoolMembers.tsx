@@ -4,6 +4,7 @@ import { withQuery, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { isGuest, nameOf, TYPE_NAMES, useResources, type GuestResource, type StorageResource } from '../../api/resources';
 import type { Need } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { link, subjectOf } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
@@ -29,7 +30,7 @@ export function PoolMembers({ poolid }: { poolid: string }): VNode {
   const needs: Need = ['Pool.Allocate', `/pool/${poolid}`];
   const change = (params: (values: Values) => Params) => ({
     needs,
-    request: (values: Values) => ({ method: 'PUT' as const, path: 'pools', params: { poolid, ...params(values) } }),
+    request: (values: Values) => requestTo('PUT pools', { poolid, ...params(values) }),
     cli: (values: Values) => pveum('pool modify', [poolid], params(values)),
   });
   const guests: Field[] = [

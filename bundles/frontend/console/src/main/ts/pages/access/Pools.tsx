@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import type { Need } from '../../api/rights';
+import { requestTo, type ItemOf } from '../../api/routes';
 import { here, parameter } from '../../frame/router';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
@@ -11,10 +12,7 @@ import { PoolMembers } from './PoolMembers';
 import { COMMENT, pveum } from './accounts';
 import { anyOf } from './needs';
 
-interface Pool {
-  poolid: string;
-  comment?: string;
-}
+type Pool = ItemOf<'GET pools'>;
 
 const allocate = ({ poolid }: Pool): Need => ['Pool.Allocate', `/pool/${poolid}`];
 
@@ -34,7 +32,7 @@ function actions(pool: Pool): VNode {
         needs={allocate(pool)}
         fields={[COMMENT]}
         initial={{ comment }}
-        request={(values) => ({ method: 'PUT', path: 'pools', params: { poolid, ...values } })}
+        request={(values) => requestTo('PUT pools', { poolid, ...values })}
         cli={(values) => pveum('pool modify', [poolid], values)}
       />
       <Action
@@ -42,7 +40,7 @@ function actions(pool: Pool): VNode {
         title={`Remove the pool ${poolid}`}
         kind="danger"
         needs={allocate(pool)}
-        request={() => ({ method: 'DELETE', path: 'pools', params: { poolid } })}
+        request={() => requestTo('DELETE pools', { poolid })}
         cli={() => pveum('pool delete', [poolid])}
       >
         <p>Only an empty pool can be removed.</p>
@@ -63,7 +61,7 @@ function PoolList(): VNode {
         { name: 'poolid', label: 'Name', required: true, help: 'Pools nest up to three levels, as in shop/web.' },
         COMMENT,
       ]}
-      request={(values) => ({ method: 'POST', path: 'pools', params: filled(values) })}
+      request={(values) => requestTo('POST pools', filled(values))}
       cli={({ poolid, ...options }) => pveum('pool add', [poolid], filled(options))}
     />
   );

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { Need } from '../../api/rights';
+import { requestTo, type ItemOf } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
@@ -9,12 +9,7 @@ import { Table, type Column } from '../../ui/Table';
 import { optionsFrom, type Field } from '../../ui/fields';
 import { pveum, words } from './accounts';
 
-interface Role {
-  roleid: string;
-  privs?: string;
-  /** 1 for a built-in role. */
-  special: number;
-}
+type Role = ItemOf<'GET access/roles'>;
 
 const MODIFY: Need = ['Sys.Modify', '/access'];
 
@@ -33,7 +28,6 @@ const COLUMNS: Column<Role>[] = [
 ];
 
 function actions({ roleid, privs = '', special }: Role): VNode | null {
-  const path = route`access/roles/${roleid}`;
   return special ? null : (
     <>
       <Action
@@ -44,7 +38,7 @@ function actions({ roleid, privs = '', special }: Role): VNode | null {
         needs={MODIFY}
         fields={[PRIVILEGES]}
         initial={{ privs }}
-        request={(params) => ({ method: 'PUT', path, params })}
+        request={(params) => requestTo('PUT access/roles/{roleid}', { ...params, roleid })}
         cli={(values) => pveum('role modify', [roleid], values)}
       />
       <Action
@@ -52,7 +46,7 @@ function actions({ roleid, privs = '', special }: Role): VNode | null {
         title={`Remove the role ${roleid}`}
         kind="danger"
         needs={MODIFY}
-        request={() => ({ method: 'DELETE', path })}
+        request={() => requestTo('DELETE access/roles/{roleid}', { roleid })}
         cli={() => pveum('role delete', [roleid])}
       >
         <p>Every user, group and token that has this role loses it.</p>
@@ -70,7 +64,7 @@ export default function Roles(): VNode {
       wide
       needs={MODIFY}
       fields={[{ name: 'roleid', label: 'Name', required: true }, PRIVILEGES]}
-      request={(params) => ({ method: 'POST', path: 'access/roles', params })}
+      request={(params) => requestTo('POST access/roles', params)}
       cli={({ roleid, privs }) => pveum('role add', [roleid], { privs })}
     />
   );

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { pvesh } from '../../api/commands';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { denial } from '../../api/rights';
+import { requestTo, type Reply } from '../../api/routes';
 import { user } from '../../api/session';
 import { Action } from '../../ui/Action';
 import { Command, Copy } from '../../ui/Copy';
@@ -54,7 +54,7 @@ function AddToken({ users }: { users: User[] }): VNode {
   const only = users.length === 1 ? users[0] : undefined;
   const params = (values: Values) => edited({}, { ...values, userid: '', tokenid: '' });
   return (
-    <Action<{ 'full-tokenid': string; value: string }>
+    <Action<Reply<'POST access/users/{userid}/token/{tokenid}'>>
       label="Add token"
       title={only ? `Add an API token for ${only.userid}` : 'Add an API token'}
       confirm="Add"
@@ -73,11 +73,13 @@ function AddToken({ users }: { users: User[] }): VNode {
         ...SETTINGS,
       ]}
       initial={{ userid: only?.userid ?? user.value, privsep: '1' }}
-      request={(values) => ({
-        method: 'POST',
-        path: route`access/users/${values.userid ?? ''}/token/${values.tokenid ?? ''}`,
-        params: params(values),
-      })}
+      request={(values) =>
+        requestTo('POST access/users/{userid}/token/{tokenid}', {
+          ...params(values),
+          userid: values.userid ?? '',
+          tokenid: values.tokenid ?? '',
+        })
+      }
       cli={(values) => pveum('user token add', [values.userid, values.tokenid], params(values))}
       result={({ 'full-tokenid': id, value }, { privsep }) => (
         <>
@@ -93,7 +95,6 @@ function AddToken({ users }: { users: User[] }): VNode {
 }
 
 function actions({ id, owner, tokenid, privsep, expire, comment = '' }: Row): VNode {
-  const path = route`access/users/${owner.userid}/token/${tokenid}`;
   const initial = { privsep: isSet(privsep) ? '1' : '0', expire: expiryDate(expire), comment };
   return (
     <>
@@ -104,7 +105,9 @@ function actions({ id, owner, tokenid, privsep, expire, comment = '' }: Row): VN
         needs={toManageCredentials(owner)}
         fields={SETTINGS}
         initial={initial}
-        request={(values) => ({ method: 'PUT', path, params: edited(initial, values) })}
+        request={(values) =>
+          requestTo('PUT access/users/{userid}/token/{tokenid}', { ...edited(initial, values), userid: owner.userid, tokenid })
+        }
         cli={(values) => pveum('user token modify', [owner.userid, tokenid], edited(initial, values))}
       />
       <Action
@@ -112,7 +115,7 @@ function actions({ id, owner, tokenid, privsep, expire, comment = '' }: Row): VN
         title={`Remove ${id}`}
         kind="danger"
         needs={toManageCredentials(owner)}
-        request={() => ({ method: 'DELETE', path })}
+        request={() => requestTo('DELETE access/users/{userid}/token/{tokenid}', { userid: owner.userid, tokenid })}
         cli={() => pveum('user token delete', [owner.userid, tokenid])}
       >
         <p>Programs that use this token lose access at once.</p>

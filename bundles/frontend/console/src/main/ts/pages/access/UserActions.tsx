@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { denial, type Need } from '../../api/rights';
+import { requestTo, type Reply } from '../../api/routes';
 import { user } from '../../api/session';
 import { Action } from '../../ui/Action';
 import { Notice } from '../../ui/Status';
@@ -33,8 +33,8 @@ const REPETITION: Field = {
 const storesPasswords = (realm = '') => realm === 'pve' || realm === 'pam';
 
 export function AddUser(): VNode {
-  const realms = (useQuery<{ realm: string }[]>('access/domains', { seconds: 0 }).data ?? []).map(({ realm }) => realm);
-  const groups = groupNames(useQuery<{ groupid: string }[]>('access/groups', { seconds: 0 }).data ?? []);
+  const realms = (useQuery<Reply<'GET access/domains'>>('access/domains', { seconds: 0 }).data ?? []).map(({ realm }) => realm);
+  const groups = groupNames(useQuery<Reply<'GET access/groups'>>('access/groups', { seconds: 0 }).data ?? []);
   const allocate = (realm: string): Need => ['Realm.AllocateUser', `/access/realm/${realm}`];
   const manage = toManageGroups(groups);
   const fields: Field[] = [
@@ -60,11 +60,9 @@ export function AddUser(): VNode {
       needs={denial(manage) ? manage : anyOf(allocate('pve'), ...realms.map(allocate))}
       fields={fields}
       initial={{ realm: 'pve', enable: '1' }}
-      request={(values) => ({
-        method: 'POST',
-        path: 'access/users',
-        params: { ...profile(values), userid: idOf(values), password: values.password || undefined },
-      })}
+      request={(values) =>
+        requestTo('POST access/users', { ...profile(values), userid: idOf(values), password: values.password || undefined })
+      }
       cli={(values) => pveum('user add', [idOf(values)], profile(values)) + (values.password ? ' --password' : '')}
     />
   );
@@ -86,7 +84,7 @@ export function EditUser({ account }: { account: User }): VNode {
       needs={toManage(account)}
       fields={PROFILE}
       initial={initial}
-      request={(values) => ({ method: 'PUT', path: route`access/users/${userid}`, params: params(values) })}
+      request={(values) => requestTo('PUT access/users/{userid}', { ...params(values), userid })}
       cli={(values) => pveum('user modify', [userid], params(values))}
     >
       {({ enable }) =>
@@ -136,7 +134,7 @@ export function RemoveUser({ account }: { account: User }): VNode {
       kind="danger"
       needs={toAllocate(account)}
       unavailable={userid === 'root@pam' && 'root@pam cannot be removed.'}
-      request={() => ({ method: 'DELETE', path: route`access/users/${userid}` })}
+      request={() => requestTo('DELETE access/users/{userid}', { userid })}
       cli={() => pveum('user delete', [userid])}
     >
       <p>The user's password, API tokens, second factors and permissions are deleted too.</p>

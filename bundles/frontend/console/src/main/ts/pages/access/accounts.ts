@@ -2,47 +2,17 @@
 
 import { command } from '../../api/commands';
 import type { Params } from '../../api/http';
+import type { ElementOf, ItemOf } from '../../api/routes';
 import type { Tone } from '../../ui/Status';
 import type { Field, Values } from '../../ui/fields';
 import { time } from '../../ui/format';
 
 /** The API returns text where `user.cfg` has no valid number. */
 type Numeric = number | string;
-
-export interface Token {
-  tokenid: string;
-  comment?: string;
-  expire?: Numeric;
-  privsep?: Numeric;
-}
-
-export interface User {
-  userid: string;
-  firstname?: string;
-  lastname?: string;
-  email?: string;
-  comment?: string;
-  enable?: Numeric;
-  expire?: Numeric;
-  /** Separated by commas. */
-  groups?: string;
-  tokens?: Token[];
-}
-
-export interface Factor {
-  id: string;
-  type: string;
-  description?: string;
-  created: number;
-  enable: number;
-}
-
-export interface Enrollment {
-  userid: string;
-  entries: Factor[];
-  'totp-locked'?: number;
-  'tfa-locked-until'?: number;
-}
+export type Token = ElementOf<User['tokens']>;
+export type User = ItemOf<'GET access/users'>;
+export type Factor = ElementOf<Enrollment['entries']>;
+export type Enrollment = ItemOf<'GET access/tfa'>;
 
 export const USERS = 'access/users?full=1';
 export const COMMENT: Field = { name: 'comment', label: 'Comment' };

@@ -1,20 +1,12 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
+import type { ItemOf } from '../../api/routes';
 import { Loaded } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { time } from '../../ui/format';
 
-interface Entry {
-  id: string;
-  time: number;
-  node: string;
-  user: string;
-  tag: string;
-  /** The syslog priority. */
-  pri: number;
-  msg: string;
-}
+type Entry = ItemOf<'GET cluster/log'>;
 
 const WARNING = 4;
 

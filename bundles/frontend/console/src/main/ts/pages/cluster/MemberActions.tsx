@@ -3,6 +3,7 @@ import { command } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { isGuest, useResources } from '../../api/resources';
+import { requestTo, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Copy } from '../../ui/Copy';
 import { Facts, Loaded } from '../../ui/Layout';
@@ -11,18 +12,10 @@ import { TaskLog } from '../../ui/TaskLog';
 import type { Field, Values } from '../../ui/fields';
 import { count, sentence, time } from '../../ui/format';
 import { Restart } from './Restart';
-import { formatJoinInformation, type JoinInformation } from './joining';
+import { formatJoinInformation } from './joining';
 
-interface Token extends JoinInformation {
-  expires: number;
-  links: { link: number; address: string }[];
-}
-
-interface Impact {
-  dangerous: number;
-  lines: string[];
-  refusal?: string;
-}
+type Token = Reply<'POST cluster/config/token'>;
+type Impact = Reply<'GET cluster/config/nodes/{node}/impact'>;
 
 const LEAVE_FLAGS = ['dry-run', 'keep-guests', 'force'];
 
@@ -69,7 +62,7 @@ export function CreateJoinInformation({ quorate }: { quorate: boolean }): VNode 
       unavailable={!quorate && 'A node can join only while the cluster is quorate.'}
       fields={[{ name: 'minutes', label: 'Valid for (minutes)', type: 'number', required: true }]}
       initial={{ minutes: '60' }}
-      request={(params) => ({ method: 'POST', path: 'cluster/config/token', params })}
+      request={(params) => requestTo('POST cluster/config/token', params)}
       cli={(params) => command(['pvecm', 'token'], params)}
       result={(token) => <IssuedToken token={token} />}
     >
@@ -111,7 +104,7 @@ export function RemoveNode({ node }: { node: string }): VNode {
       kind="danger"
       needs="root"
       fields={[confirmation(node)]}
-      request={() => ({ method: 'DELETE', path: route`cluster/config/nodes/${node}` })}
+      request={() => requestTo('DELETE cluster/config/nodes/{node}', { node })}
       cli={() => command(['pvecm', 'delnode', node])}
     >
       <p>

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { belowProxmox } from '../../api/host';
 import { useQuery } from '../../api/query';
 import { useClusterStatus, type StatusEntry } from '../../api/resources';
+import type { ElementOf, ItemOf, Reply } from '../../api/routes';
 import { link } from '../../frame/links';
 import { Command } from '../../ui/Copy';
 import { Facts, Loaded, Section } from '../../ui/Layout';
@@ -11,22 +12,10 @@ import { CreateJoinInformation, LeaveCluster, RemoveNode } from './MemberActions
 import { Standalone } from './Standalone';
 import './cluster.css';
 
-type Member = { name: string; nodeid: string; quorum_votes: string; pve_fp?: string } & Record<
-  `ring${number}_addr`,
-  string | undefined
->;
-
+type Member = ElementOf<Configuration['nodelist']>;
 /** The reply of `/cluster/config/join`. */
-interface Configuration {
-  nodelist: Member[];
-  totem: { config_version?: string; transport?: string };
-}
-
-interface Release {
-  node: string;
-  online: number;
-  version?: string;
-}
+type Configuration = Reply<'GET cluster/config/join'> & { totem: { config_version?: string; transport?: string } };
+type Release = ItemOf<'GET cluster/versions'>;
 
 const LINKS = [0, 1, 2, 3, 4, 5, 6, 7];
 

@@ -1,33 +1,14 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
+import type { ElementOf, Reply } from '../../api/routes';
 import { Facts, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { duration, list, yesNo } from '../../ui/format';
 
-type QDevice = Partial<Record<'QNetd host' | 'Algorithm' | 'Tie-breaker' | 'State', string>>;
-
-interface Slot {
-  slot: number;
-  node: string;
-  state: string;
-  verified: number;
-  silent_ms: number;
-  heuristics?: string;
-  partition: string[];
-  problem?: string;
-}
-
-interface Disk {
-  device?: string;
-  voting?: number;
-  holder?: string[];
-  state?: string;
-  reason?: string;
-  remedy?: string;
-  refused?: string;
-  slots?: Slot[];
-}
+type QDevice = Reply<'GET cluster/config/qdevice'>;
+type Slot = ElementOf<Disk['slots']>;
+type Disk = Reply<'GET cluster/config/qdisk'>;
 
 const SLOT_COLUMNS: Column<Slot>[] = [
   { title: 'Slot', value: ({ slot }) => slot },

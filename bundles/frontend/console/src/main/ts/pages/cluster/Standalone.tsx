@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { command } from '../../api/commands';
+import { requestTo } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Buttons, Columns, Section } from '../../ui/Layout';
 import { Notice } from '../../ui/Status';
@@ -86,11 +87,7 @@ export function Standalone({ node }: { node: string }): VNode {
               needs="root"
               fields={CREATE_FIELDS}
               initial={created}
-              request={(values) => ({
-                method: 'POST',
-                path: 'cluster/config',
-                params: { clustername: values.clustername, ...nodeParams(values) },
-              })}
+              request={(values) => requestTo('POST cluster/config', { clustername: values.clustername, ...nodeParams(values) })}
               cli={(values) => command(['pvecm', 'create', values.clustername || 'NAME'], nodeParams(values))}
               onDone={(_, values) => setCreated(values)}
             >
@@ -108,7 +105,7 @@ export function Standalone({ node }: { node: string }): VNode {
               needs="root"
               fields={JOIN_FIELDS}
               initial={joined}
-              request={(values) => ({ method: 'POST', path: 'cluster/config/join', params: joinParams(values) })}
+              request={(values) => requestTo('POST cluster/config/join', joinParams(values))}
               cli={joinCommand}
               onDone={(_, values) => setJoined({ ...values, password: '' })}
               result={(upid) => (

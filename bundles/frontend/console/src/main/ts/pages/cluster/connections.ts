@@ -1,29 +1,13 @@
 /** Merges the two views that a pair of nodes has of each link. */
 
-/** The measurements are absent if the transport takes none. Times are in microseconds. */
-export interface Cell {
-  node: string;
-  link: number;
-  connected: number;
-  used?: number;
-  mtu?: number;
-  roundtrip?: number;
-  jitter?: number;
-  loss?: number;
-}
+import type { ElementOf, Reply } from '../../api/routes';
 
-export interface MatrixRow {
-  node: string;
-  /** A `silent` node is a member that sends no reports, such as one that runs corosync. */
-  telling: 'tells' | 'silent' | 'absent';
-  links: Cell[];
-}
+/** The measurements are absent if the transport takes none. Times are in microseconds. */
+export type Cell = ElementOf<MatrixRow['links']>;
+export type MatrixRow = ElementOf<Matrix['nodes']>;
 
 /** The reply of `/cluster/links`. */
-export interface Matrix {
-  nodes: MatrixRow[];
-  findings: string[];
-}
+export type Matrix = Reply<'GET cluster/links'>;
 
 /** Worst first. */
 export const STATES = ['down', 'one-way', 'lossy', 'slow', 'unknown', 'up'] as const;

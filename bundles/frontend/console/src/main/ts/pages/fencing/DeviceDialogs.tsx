@@ -4,6 +4,7 @@ import { pvesh } from '../../api/commands';
 import { route, type ApiRequest } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
+import { requestTo, type Reply } from '../../api/routes';
 import { ActionDialog } from '../../ui/Action';
 import { Loaded } from '../../ui/Layout';
 import { optionsFrom, type Field, type Values } from '../../ui/fields';
@@ -84,7 +85,7 @@ export function AddDevice({ devices, close }: { devices: Device[]; close: () => 
       name: 'agent',
       label: 'Agent',
       required: true,
-      options: optionsFrom<{ agent: string }[]>('cluster/fence/agents', (all) => all.map(({ agent }) => agent)),
+      options: optionsFrom<Reply<'GET cluster/fence/agents'>>('cluster/fence/agents', (all) => all.map(({ agent }) => agent)),
     },
   ];
   return (
@@ -93,7 +94,7 @@ export function AddDevice({ devices, close }: { devices: Device[]; close: () => 
       close={close}
       place="device"
       fields={fields}
-      request={({ device, agent }) => ({ method: 'POST', path: `${PENDING}/devices`, params: { device, agent } })}
+      request={({ device, agent }) => requestTo('POST cluster/fence/pending/devices', { device, agent })}
     />
   );
 }

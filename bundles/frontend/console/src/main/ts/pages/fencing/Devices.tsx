@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import type { Reply } from '../../api/routes';
 import { here, navigate } from '../../frame/router';
 import { Action, Button } from '../../ui/Action';
 import { openDialog } from '../../ui/Dialog';
@@ -11,12 +12,7 @@ import { sentence } from '../../ui/format';
 import { AddConnection, AddDevice, devicePath, EditConnection, EditDevice } from './DeviceDialogs';
 import { describeLine, PENDING, type Connection, type Device } from './fence';
 
-interface Listing {
-  devices: Device[];
-  revision: string;
-  /** Why the file cannot be parsed. */
-  problem: string;
-}
+type Listing = Reply<'GET cluster/fence/pending/devices'>;
 
 /** A device, or one of its connections. */
 interface Row {

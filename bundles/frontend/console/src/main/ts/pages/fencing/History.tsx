@@ -2,27 +2,14 @@ import type { VNode } from 'preact';
 import { shellCommand } from '../../api/commands';
 import { useQuery, type Query } from '../../api/query';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type ItemOf, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Facts, Loaded, Section } from '../../ui/Layout';
 import { Table, type Column } from '../../ui/Table';
 import { count, duration, list, time } from '../../ui/format';
 
-interface Proof {
-  node: string;
-  action: string;
-  evidence: string;
-  devices: string[];
-  by: string;
-  user: string;
-  time: number;
-}
-
-export interface Limit {
-  count: number;
-  window: number;
-  recent: { node: string; time: number; confirmed: number }[];
-  refusal: string;
-}
+type Proof = ItemOf<'GET cluster/fence/history'>;
+export type Limit = Reply<'GET cluster/fence/limit'>;
 
 const COLUMNS: Column<Proof>[] = [
   { title: 'Time', value: (proof) => time(proof.time) },
@@ -54,7 +41,7 @@ export function LimitSection({ query }: { query: Query<Limit> }): VNode {
       kind={query.data.refusal ? 'primary' : undefined}
       needs={ROOT_EQUIVALENT}
       unavailable={query.data.recent.length === 0 && 'No action counts towards the limit.'}
-      request={() => ({ method: 'POST', path: 'cluster/fence/limit/resume' })}
+      request={() => requestTo('POST cluster/fence/limit/resume', {})}
       cli={() => shellCommand('fence:resume')}
     >
       <p>

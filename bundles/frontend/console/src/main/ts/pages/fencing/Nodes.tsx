@@ -3,6 +3,7 @@ import { shellCommand } from '../../api/commands';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
 import { ROOT_EQUIVALENT, type Need } from '../../api/rights';
+import { requestTo, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Facts, Failure, Loading, Section } from '../../ui/Layout';
 import { Notice, Status, toneOf } from '../../ui/Status';
@@ -18,16 +19,7 @@ interface Row {
   probes: Probe[];
 }
 
-interface Plan {
-  node: string;
-  by: string;
-  tester: string;
-  levels: { devices: Probe[]; outcome: string; maximum: number }[];
-  estimate: number;
-  maximum: number;
-  obstacles: string[];
-  notes: string[];
-}
+type Plan = Reply<'POST cluster/fence/dry-run'>;
 
 const TESTS_DEVICES: Need = ['Sys.Modify', '/'];
 
@@ -92,7 +84,7 @@ function Test({ node, unavailable }: { node?: string; unavailable: string | fals
       confirm="Test"
       needs={TESTS_DEVICES}
       unavailable={unavailable}
-      request={() => ({ method: 'POST', path: 'cluster/fence/test', params: { target: node } })}
+      request={() => requestTo('POST cluster/fence/test', { target: node })}
       cli={() => shellCommand('fence:check', ...(node ? [node] : []))}
       result={(probes) => <Results probes={probes} />}
     >

@@ -1,11 +1,12 @@
 import type { VNode } from 'preact';
 import { shellCommand } from '../../api/commands';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Section } from '../../ui/Layout';
 import { Notice } from '../../ui/Status';
 import { Messages, Results } from './Results';
-import { PENDING, type Change } from './fence';
+import { type Change } from './fence';
 
 function Outcome({ change, success }: { change: Change; success: string }): VNode {
   return (
@@ -28,7 +29,7 @@ export function Pending({ change: { revision, difference, problems, warnings } }
         title="Discard the pending changes"
         kind="danger"
         needs={ROOT_EQUIVALENT}
-        request={() => ({ method: 'DELETE', path: PENDING, params: { revision } })}
+        request={() => requestTo('DELETE cluster/fence/pending', { revision })}
         cli={() => shellCommand('fence:discard')}
       >
         <p>The staged file and its secrets are deleted. The active configuration stays.</p>
@@ -39,7 +40,7 @@ export function Pending({ change: { revision, difference, problems, warnings } }
         confirm="Test"
         needs={ROOT_EQUIVALENT}
         unavailable={invalid}
-        request={() => ({ method: 'POST', path: `${PENDING}/test` })}
+        request={() => requestTo('POST cluster/fence/pending/test', {})}
         cli={() => shellCommand('fence:pending', '-t')}
         result={(tested) => <Outcome change={tested} success="Nothing blocks the commit." />}
       >
@@ -59,7 +60,7 @@ export function Pending({ change: { revision, difference, problems, warnings } }
             help: 'Commit even if a test fails. Use this only for a correct device that this node cannot reach.',
           },
         ]}
-        request={({ force }) => ({ method: 'POST', path: `${PENDING}/commit`, params: { revision, force } })}
+        request={({ force }) => requestTo('POST cluster/fence/pending/commit', { revision, force })}
         cli={({ force }) => shellCommand('fence:commit', ...(force === '1' ? ['-f'] : []))}
         result={(committed) => <Outcome change={committed} success="The change is active on all nodes." />}
       >

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type Reply } from '../../api/routes';
 import { here, navigate } from '../../frame/router';
 import { Action, Button } from '../../ui/Action';
 import { Diff, Editor } from '../../ui/Editor';
@@ -9,10 +10,7 @@ import { Notice } from '../../ui/Status';
 import { useDraft } from '../../ui/drafts';
 import { lineProblems, PENDING, type Change } from './fence';
 
-interface Text {
-  content: string;
-  revision: string;
-}
+type Text = Reply<'GET cluster/fence/pending/content'>;
 
 const COMMAND = 'cp -n /etc/pve/ha/fence.cfg /etc/pve/ha/fence.cfg.new; editor /etc/pve/ha/fence.cfg.new';
 
@@ -36,7 +34,7 @@ export function TextEditor({ change }: { change?: Change }): VNode {
         wide
         needs={ROOT_EQUIVALENT}
         unavailable={unchanged}
-        request={() => ({ method: 'PUT', path: PENDING, params: { content: draft?.content, revision: stored?.revision } })}
+        request={() => requestTo('PUT cluster/fence/pending', { content: draft?.content, revision: stored?.revision })}
         cli={() => COMMAND}
         onDone={() => setDraft(undefined)}
       >

@@ -1,46 +1,19 @@
 /** The replies of `/cluster/fence`, and their interpretation. */
 
+import type { ElementOf, ItemOf, Reply } from '../../api/routes';
 import type { LineProblem } from '../../ui/Editor';
 import type { Tone } from '../../ui/Status';
 
 export const PENDING = 'cluster/fence/pending';
 
 /** A device of a node, with the result of its last test. */
-export interface Probe {
-  node: string;
-  level: number;
-  device: string;
-  agent: string;
-  time?: number;
-  power?: string;
-  problem?: string;
-}
-
-export interface Change {
-  staged: number;
-  revision: string;
-  difference: string[];
-  problems: string[];
-  warnings: string[];
-  tests: Probe[];
-}
+export type Probe = ItemOf<'GET cluster/fence/devices'>;
+export type Change = Reply<'GET cluster/fence/pending'>;
 
 /** The parameters of a line of the file. `hidden` has the keys whose values may be secret. */
-export interface Line {
-  options: Record<string, string>;
-  hidden: string[];
-}
-
-export interface Connection extends Line {
-  number: number;
-  node: string;
-}
-
-export interface Device extends Line {
-  device: string;
-  agent: string;
-  connections: Connection[];
-}
+export type Line = Pick<Device, 'options' | 'hidden'>;
+export type Connection = ElementOf<Device['connections']>;
+export type Device = ElementOf<Reply<'GET cluster/fence/pending/devices'>['devices']>;
 
 export function resultOf({ power, problem }: Probe): { tone: Tone; text: string } {
   if (problem) {

@@ -1,23 +1,14 @@
 /** Builds the form for the parameters of a device or a connection from its agent's description. */
 
+import type { ElementOf, ItemOf } from '../../api/routes';
 import type { Field, Values } from '../../ui/fields';
 import { sentence } from '../../ui/format';
 import type { Line } from './fence';
 
-export interface Parameter {
-  name: string;
-  description: string;
-  required: number;
-  secret: number;
-  default?: string;
-}
+export type Parameter = ElementOf<Agent['parameters']>;
 
 /** One implementation of an agent. A built-in agent precedes the program of the same name. */
-export interface Agent {
-  description: string;
-  parameters: Parameter[];
-}
-
+export type Agent = ItemOf<'GET cluster/fence/agents/{agent}'>;
 export type Place = 'device' | 'connection';
 
 export const NO_LINE: Line = { options: {}, hidden: [] };

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { quote, shellCommand } from '../../api/commands';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
+import { requestTo, type ElementOf, type ItemOf } from '../../api/routes';
 import { here, parameter } from '../../frame/router';
 import { Action } from '../../ui/Action';
 import { Buttons, Loaded, Section } from '../../ui/Layout';
@@ -11,18 +11,8 @@ import { Comparison } from './Comparison';
 import { blobOf, contentRoute, fileLink, FILES, FORCE, procedureOf, type Content } from './files';
 import './files.css';
 
-interface Conflict {
-  path: string;
-  reason: string;
-  /** The path of the version that is not in effect. */
-  copy?: string;
-}
-
-interface Merge {
-  id: string;
-  directory: string;
-  conflicts: Conflict[];
-}
+type Conflict = ElementOf<Merge['conflicts']>;
+type Merge = ItemOf<'GET cluster/files/conflicts'>;
 
 function OtherVersion({ path, copy }: { path: string; copy: string }): VNode {
   const current = useQuery<Content>(contentRoute(path));
@@ -89,7 +79,7 @@ function MergeSection({ merge: { id, directory, conflicts } }: { merge: Merge })
       label="Acknowledge"
       title={`Acknowledge the conflicts of merge ${id}`}
       kind="danger"
-      request={() => ({ method: 'DELETE', path: route`cluster/files/conflicts/${id}` })}
+      request={() => requestTo('DELETE cluster/files/conflicts/{id}', { id })}
       cli={() => shellCommand('tree:acknowledge', id)}
     >
       <p>The current files stay in effect. The other versions are deleted, and the cluster stops reporting the conflicts.</p>

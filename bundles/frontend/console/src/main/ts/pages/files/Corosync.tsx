@@ -1,40 +1,24 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type ElementOf, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
-import { Diff, Editor, type LineProblem } from '../../ui/Editor';
+import { Diff, Editor } from '../../ui/Editor';
 import { Columns, Facts, Loaded, Section } from '../../ui/Layout';
 import { Notice, Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import type { Field } from '../../ui/fields';
 import { sentence } from '../../ui/format';
 import { DiscardButton, obstacleOf, Outdated, Problems } from './Drafting';
-import { COROSYNC, Trial, type PendingTrial } from './Trial';
+import { COROSYNC, Trial } from './Trial';
 import { useEditing, useLiveCheck, type Draft, type Stored } from './editing';
 import { fileLink } from './files';
 import { withNextVersion } from './version';
 
-interface State {
-  version?: number;
-  content?: string;
-  digest?: string;
-  trial?: PendingTrial;
-  outcome?: string;
-  refused: string[];
-}
-
-interface Step {
-  moment: string;
-  what: string;
-  before: string;
-  after: string;
-}
-
-interface Plan {
-  steps: Step[];
-  problems: LineProblem[];
-}
+type State = Reply<'GET cluster/config/corosync'>;
+type Step = ElementOf<Plan['steps']>;
+type Plan = Reply<'POST cluster/config/corosync/plan'>;
 
 const COLUMNS: Column<Step>[] = [
   { title: 'When', cell: (step) => step.moment },
@@ -81,7 +65,7 @@ function ConfigEditor({ stored, onTrial }: { stored: Stored; onTrial: boolean })
   const editing = useEditing('corosync.conf', stored, proposalOf);
   const { draft } = editing;
   const content = draft && !onTrial && !editing.outdated ? proposalOf(draft) : null;
-  const plan = useLiveCheck<Plan>(content, (text) => ({ method: 'POST', path: `${COROSYNC}/plan`, params: { content: text } }));
+  const plan = useLiveCheck<Plan>(content, (text) => requestTo('POST cluster/config/corosync/plan', { content: text }));
   if (onTrial) {
     return (
       <Section title="Configuration on trial">
@@ -102,11 +86,13 @@ function ConfigEditor({ stored, onTrial }: { stored: Stored; onTrial: boolean })
         }
         fields={[WINDOW]}
         initial={{ [WINDOW.name]: '120' }}
-        request={({ [WINDOW.name]: seconds }) => ({
-          method: 'PUT',
-          path: COROSYNC,
-          params: { content: content ?? '', digest: stored.digest, [WINDOW.name]: seconds === 'never' ? undefined : seconds },
-        })}
+        request={({ [WINDOW.name]: seconds }) =>
+          requestTo('PUT cluster/config/corosync', {
+            content: content ?? '',
+            digest: stored.digest,
+            [WINDOW.name]: seconds === 'never' ? undefined : seconds,
+          })
+        }
         cli={({ [WINDOW.name]: seconds }) =>
           `pvecm config apply FILE${seconds === 'never' ? '' : ` --confirm-within ${seconds}s`}  # raise config_version in FILE first`
         }

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { shellCommand } from '../../api/commands';
 import { compareText } from '../../api/resources';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { navigate } from '../../frame/router';
 import { Action } from '../../ui/Action';
 import { Icon } from '../../ui/Icon';
@@ -62,7 +63,7 @@ export function Directory({ path, listing }: { path: string; listing: Listing })
         {...creating}
         label="Create directory"
         title={`Create a directory in /${path}`}
-        request={(params) => ({ method: 'POST', path: `${FILES}/directory`, params })}
+        request={(params) => requestTo('POST cluster/files/directory', params)}
         cli={(values) => shellCommand('tree:mkdir', values.path ?? '')}
       />
       <Upload path={path} unavailable={listing.guard} />

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { quote, shellCommand } from '../../api/commands';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { navigate } from '../../frame/router';
 import { Action, ActionDialog, Button } from '../../ui/Action';
 import { Dialog, openDialog } from '../../ui/Dialog';
@@ -27,7 +28,7 @@ export function RenameAndDelete({ path, digest, unavailable }: Props): VNode {
         title={`Rename ${path}`}
         fields={[{ name: 'target', label: 'New path', required: true }, ...(digest ? [FORCE] : [])]}
         initial={{ target: path }}
-        request={(values) => ({ method: 'POST', path: `${FILES}/rename`, params: { ...values, path, digest } })}
+        request={(values) => requestTo('POST cluster/files/rename', { ...values, path, digest })}
         cli={({ target = '' }) => shellCommand('tree:mv', path, target)}
         onDone={(_, { target = '' }) => navigate(fileLink(clean(target)))}
       />
@@ -36,7 +37,7 @@ export function RenameAndDelete({ path, digest, unavailable }: Props): VNode {
         label="Delete"
         title={`Delete ${path}`}
         kind="danger"
-        request={() => ({ method: 'DELETE', path: `${FILES}/entry`, params: { path, digest } })}
+        request={() => requestTo('DELETE cluster/files/entry', { path, digest })}
         cli={() => shellCommand('tree:rm', path)}
         onDone={() => navigate(fileLink(parentOf(path)))}
       >

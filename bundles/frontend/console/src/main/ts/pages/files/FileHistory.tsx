@@ -4,18 +4,19 @@ import { shellCommand } from '../../api/commands';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { navigate, parameter } from '../../frame/router';
 import { Action } from '../../ui/Action';
 import { Buttons, Loaded, Section } from '../../ui/Layout';
 import { Table, type Column } from '../../ui/Table';
 import { time } from '../../ui/format';
 import { Comparison } from './Comparison';
-import { contentRoute, fileLink, FILES, FORCE, procedureOf, type Content, type Item } from './files';
+import { contentRoute, fileLink, FORCE, procedureOf, type Content, type Item } from './files';
 import { historyRoute, LIMIT, sidesOf, withoutLocks, type Change } from './history';
 
 const FIRST_ROWS = 10;
 const SHOWN_ENTRIES = 5;
-const KINDS = { added: 'Created', changed: 'Changed', removed: 'Deleted' };
+const KINDS: Record<string, string> = { added: 'Created', changed: 'Changed', removed: 'Deleted' };
 
 interface Props {
   path: string;
@@ -77,11 +78,9 @@ function Version({ path, item, changes, version }: Props & { changes: Change[]; 
       wide
       unavailable={procedureOf(path)?.reason ?? item?.guard ?? (!current.data && !current.error && 'The file is being read.')}
       fields={[FORCE]}
-      request={({ force }) => ({
-        method: 'POST',
-        path: `${FILES}/restore`,
-        params: { path, version: restored, force, digest: current.data?.digest },
-      })}
+      request={({ force }) =>
+        requestTo('POST cluster/files/restore', { path, version: restored, force, digest: current.data?.digest })
+      }
       cli={() => shellCommand('tree:restore', `${path}@${restored}`)}
       onDone={() => navigate(fileLink(path))}
     >

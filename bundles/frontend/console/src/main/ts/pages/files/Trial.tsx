@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Section } from '../../ui/Layout';
 import { Notice, Status } from '../../ui/Status';
@@ -8,12 +9,7 @@ import { duration, sentence } from '../../ui/format';
 
 export const COROSYNC = 'cluster/config/corosync';
 
-export interface PendingTrial {
-  version: number;
-  /** Seconds until the node reverts. */
-  remaining: number;
-  objections: string[];
-}
+export type PendingTrial = NonNullable<Reply<'GET cluster/config/corosync'>['trial']>;
 
 /** Counts down between two reads. */
 function useRemaining({ remaining }: PendingTrial): number {
@@ -46,7 +42,7 @@ export function Trial({ trial }: { trial: PendingTrial }): VNode {
             help: 'Confirm even if a node is missing or the ring has not switched.',
           },
         ]}
-        request={(params) => ({ method: 'POST', path: `${COROSYNC}/confirm`, params })}
+        request={(params) => requestTo('POST cluster/config/corosync/confirm', params)}
         cli={({ force }) => `pvecm config confirm${force === '1' ? ' --force' : ''}`}
       >
         <p>The configuration becomes permanent on all nodes.</p>
@@ -55,7 +51,7 @@ export function Trial({ trial }: { trial: PendingTrial }): VNode {
         label="Revert"
         title={`Revert version ${version}`}
         needs={ROOT_EQUIVALENT}
-        request={() => ({ method: 'POST', path: `${COROSYNC}/revert` })}
+        request={() => requestTo('POST cluster/config/corosync/revert', {})}
         cli={() => 'pvecm config revert'}
       >
         <p>The nodes return to the previous configuration.</p>

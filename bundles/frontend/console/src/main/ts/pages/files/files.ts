@@ -1,40 +1,17 @@
 /** The API's view of the cluster file system, and the addresses of its entries. */
 
 import { withQuery } from '../../api/http';
+import type { ElementOf, Reply } from '../../api/routes';
 import { DATACENTER, link } from '../../frame/links';
-import type { LineProblem } from '../../ui/Editor';
 import type { Field } from '../../ui/fields';
 
 export const FILES = 'cluster/files';
 export const MAX_FILE_BYTES = 1 << 20;
 
-export interface Item {
-  name: string;
-  type: 'file' | 'directory' | 'link';
-  size: number;
-  mtime: number;
-  generated: number;
-  target?: string;
-  /** Why the explorer does not change the entry. */
-  guard?: string;
-}
-
-export interface Listing extends Item {
-  children: Item[];
-}
-
-export interface Content {
-  content: string;
-  encoding: 'utf-8' | 'base64';
-  size: number;
-  digest: string;
-}
-
-export interface Verdict {
-  checked: number;
-  problems: LineProblem[];
-  total: number;
-}
+export type Item = ElementOf<Listing['children']>;
+export type Listing = Reply<'GET cluster/files/entry'>;
+export type Content = Reply<'GET cluster/files/content'>;
+export type Verdict = Reply<'POST cluster/files/check'>;
 
 export const FORCE: Field = {
   name: 'force',

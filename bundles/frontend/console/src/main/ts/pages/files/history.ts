@@ -1,22 +1,10 @@
 /** Interprets a node's history of the cluster file system. */
 
 import { route, withQuery } from '../../api/http';
+import type { ElementOf, ItemOf } from '../../api/routes';
 
-export interface Changed {
-  path: string;
-  kind: 'added' | 'changed' | 'removed';
-  from?: string;
-  directory: number;
-}
-
-export interface Change {
-  version: string;
-  time: number;
-  node: string;
-  user?: string;
-  reason?: string;
-  entries: Changed[];
-}
+export type Changed = ElementOf<Change['entries']>;
+export type Change = ItemOf<'GET nodes/{node}/file-history'>;
 
 export const LIMIT = 100;
 

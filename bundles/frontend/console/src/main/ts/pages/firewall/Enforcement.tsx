@@ -3,15 +3,11 @@ import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
 import { denial } from '../../api/rights';
+import type { Reply } from '../../api/routes';
 import { Status, type Tone } from '../../ui/Status';
 import { count, sentence } from '../../ui/format';
 
-interface NodeStatus {
-  state: string;
-  host: number;
-  guests: number[];
-  reason?: string;
-}
+type NodeStatus = Reply<'GET nodes/{node}/firewall/status'>;
 
 const STATES: Record<string, [Tone, string]> = {
   disabled: ['quiet', 'Disabled in the datacenter'],

@@ -1,6 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
+import type { Reply } from '../../api/routes';
 import { Absent, Columns, Facts, Section } from '../../ui/Layout';
 import { Notice } from '../../ui/Status';
 import { fileLink } from '../files/files';
@@ -11,7 +12,7 @@ import type { Scope } from './scope';
 const SHOWN_PROBLEMS = 10;
 
 function Problems({ scope }: { scope: Scope }): VNode | null {
-  const { data = [] } = useQuery<{ file: string; line: number; message: string }[]>(`${scope.route}/problems`);
+  const { data = [] } = useQuery<Reply<'GET cluster/firewall/problems'>>(`${scope.route}/problems`);
   return data.length === 0 ? null : (
     <Notice tone="warn">
       {data.slice(0, SHOWN_PROBLEMS).map(({ file, line, message }) => (
@@ -25,9 +26,9 @@ function Problems({ scope }: { scope: Scope }): VNode | null {
 }
 
 function Definitions({ scope: { kind, route, file } }: { scope: Scope }): VNode {
-  const aliases = useQuery<{ name: string; cidr: string }[]>(kind === 'node' ? null : `${route}/aliases`).data;
-  const sets = useQuery<{ name: string }[]>(kind === 'node' ? null : `${route}/ipset`).data;
-  const groups = useQuery<{ group: string }[]>(kind === 'cluster' ? `${route}/groups` : null).data;
+  const aliases = useQuery<Reply<'GET cluster/firewall/aliases'>>(kind === 'node' ? null : `${route}/aliases`).data;
+  const sets = useQuery<Reply<'GET cluster/firewall/ipset'>>(kind === 'node' ? null : `${route}/ipset`).data;
+  const groups = useQuery<Reply<'GET cluster/firewall/groups'>>(kind === 'cluster' ? `${route}/groups` : null).data;
   const listed = (names?: string[]) => names && (names.join(', ') || <span class="quiet">None</span>);
   const where = (path: string) => (denial(ROOT_EQUIVALENT) ? path : <a href={fileLink(path)}>{path}</a>);
   return (

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { Params } from '../../api/http';
 import { useQuery } from '../../api/query';
+import type { Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
@@ -21,8 +22,10 @@ const ORDER = {
   guest: 'The first match decides. The rules apply to network devices with firewall=1.',
 };
 
-const GROUPS = optionsFrom<{ group: string }[]>('cluster/firewall/groups', (all) => all.map(({ group }) => group));
-const MACROS = optionsFrom<{ macro: string; descr: string }[]>('cluster/firewall/macros', (all) =>
+const GROUPS = optionsFrom<Reply<'GET cluster/firewall/groups'>>('cluster/firewall/groups', (all) =>
+  all.map(({ group }) => group),
+);
+const MACROS = optionsFrom<Reply<'GET cluster/firewall/macros'>>('cluster/firewall/macros', (all) =>
   all.map(({ macro, descr }) => ({ value: macro, label: `${macro} (${descr})` })),
 );
 

@@ -1,18 +1,12 @@
 /** Converts between rules and the values of their form. */
 
 import type { Params } from '../../api/http';
+import type { ItemOf } from '../../api/routes';
 import { changes, valuesOf, type Values } from '../../ui/fields';
 
 const OPTIONAL = ['macro', 'iface', 'source', 'dest', 'proto', 'sport', 'dport', 'icmp-type', 'log', 'comment'] as const;
 
-export type Rule = Partial<Record<(typeof OPTIONAL)[number], string>> & {
-  pos: number;
-  enable: number;
-  type: string;
-  action: string;
-  errors?: Record<string, string>;
-  digest: string;
-};
+export type Rule = ItemOf<'GET cluster/firewall/rules'>;
 
 /** The form has a field `group`, which the API calls `action`. */
 export function formOf(rule: Rule): Values {

@@ -3,6 +3,7 @@ import { command } from '../../api/commands';
 import { route, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { useNodes, useResources } from '../../api/resources';
+import type { Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { filled, optionsFrom, type Field, type Values } from '../../ui/fields';
 
@@ -33,7 +34,7 @@ function settings(values: Values): Params {
 export function CreateGuest({ node }: { node?: string }): VNode {
   const nodes = useNodes().filter(({ status }) => status === 'online');
   const resources = useResources().data ?? [];
-  const nextId = useQuery<string | number>('cluster/nextid', { seconds: 0 }).data;
+  const nextId = useQuery<Reply<'GET cluster/nextid'>>('cluster/nextid', { seconds: 0 }).data;
 
   const storages = (values: Values, content: string) =>
     resources.flatMap((one) =>
@@ -41,13 +42,16 @@ export function CreateGuest({ node }: { node?: string }): VNode {
     );
   const volumes = (content: string) => (values: Values) =>
     values.source && values.node
-      ? optionsFrom<{ volid: string }[]>(route`nodes/${values.node}/storage/${values.source}/content?content=${content}`, (all) =>
-          all.map(({ volid }) => volid),
+      ? optionsFrom<Reply<'GET nodes/{node}/storage/{storage}/content'>>(
+          route`nodes/${values.node}/storage/${values.source}/content?content=${content}`,
+          (all) => all.map(({ volid }) => volid),
         )
       : [];
   const bridges = (values: Values) =>
     values.node
-      ? optionsFrom<{ iface: string }[]>(route`nodes/${values.node}/network?type=bridge`, (all) => all.map(({ iface }) => iface))
+      ? optionsFrom<Reply<'GET nodes/{node}/network'>>(route`nodes/${values.node}/network?type=bridge`, (all) =>
+          all.map(({ iface }) => iface),
+        )
       : [];
 
   const types = [
@@ -89,7 +93,7 @@ export function CreateGuest({ node }: { node?: string }): VNode {
       initial={{
         type: 'qemu',
         node: node ?? nodes[0]?.node ?? '',
-        vmid: String(nextId ?? ''),
+        vmid: nextId ?? '',
         cores: '1',
         memory: '512',
         size: '8',

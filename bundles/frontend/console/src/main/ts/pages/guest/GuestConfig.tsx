@@ -3,6 +3,7 @@ import type { Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { GuestResource } from '../../api/resources';
 import { denial } from '../../api/rights';
+import type { ItemOf } from '../../api/routes';
 import { Action, type ActionProps } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
@@ -11,13 +12,7 @@ import { Table, type Column } from '../../ui/Table';
 import type { Field, Values } from '../../ui/fields';
 import { guestCommand, pathOf, privilegeOn, titleOf } from './guest';
 
-interface Setting {
-  key: string;
-  value?: string | number;
-  /** The value after the next start. */
-  pending?: string | number;
-  delete?: number;
-}
+type Setting = ItemOf<'GET nodes/{node}/qemu/{vmid}/pending'> & { value?: string | number; pending?: string | number };
 
 const COMMON_KEYS = ['description', 'tags', 'cores', 'memory', 'onboot', 'startup', 'net0', 'net1', 'protection'];
 const KEYS = {

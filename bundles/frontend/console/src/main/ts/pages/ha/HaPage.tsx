@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { command } from '../../api/commands';
 import { useQuery } from '../../api/query';
 import { isGuest, useResources, type GuestResource } from '../../api/resources';
+import { requestTo } from '../../api/routes';
 import { DATACENTER, link, subjectOf } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
@@ -35,7 +36,7 @@ function Arming({ overview }: { overview: Overview }): VNode {
       title="Arm HA"
       kind="primary"
       needs={MANAGES_HA}
-      request={() => ({ method: 'POST', path: 'cluster/ha/status/arm-ha' })}
+      request={() => requestTo('POST cluster/ha/status/arm-ha', {})}
       cli={() => 'ha-manager crm-command arm-ha'}
     >
       <p>HA fences failed nodes and recovers their resources again.</p>
@@ -57,7 +58,7 @@ function Arming({ overview }: { overview: Overview }): VNode {
         },
       ]}
       initial={{ 'resource-mode': 'freeze' }}
-      request={(params) => ({ method: 'POST', path: 'cluster/ha/status/disarm-ha', params })}
+      request={(params) => requestTo('POST cluster/ha/status/disarm-ha', params)}
       cli={(values) => command(['ha-manager', 'crm-command', 'disarm-ha', values['resource-mode'] ?? ''])}
     >
       <p>
@@ -76,7 +77,7 @@ function Maintenance({ node, state }: HaNode): VNode {
       label={label}
       title={`${label} of ${node}`}
       needs={MANAGES_HA}
-      request={() => ({ method: 'POST', path: 'cluster/ha/maintenance', params: { node, enable: ends ? 0 : 1 } })}
+      request={() => requestTo('POST cluster/ha/maintenance', { node, enable: ends ? 0 : 1 })}
       cli={() => command(['ha-manager', 'crm-command', 'node-maintenance', ends ? 'disable' : 'enable', node])}
     >
       <p>

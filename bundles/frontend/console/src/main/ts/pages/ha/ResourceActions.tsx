@@ -4,6 +4,7 @@ import { route, type ApiRequest, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { isGuest, nameOf, useResources } from '../../api/resources';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo, type ItemOf, type Reply } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { changes, filled, optionsFrom, valuesOf, type Field, type Values } from '../../ui/fields';
 import {
@@ -19,11 +20,7 @@ import {
 } from './forms';
 import type { HaNode, HaResource, Service } from './status';
 
-interface ServiceType {
-  type: string;
-  description: string;
-  options: { name: string; description: string; required: number; default?: string }[];
-}
+type ServiceType = ItemOf<'GET cluster/ha/types'>;
 
 const GUEST = 'guest';
 
@@ -46,7 +43,7 @@ const FIELDS: Field[] = [
     name: 'group',
     label: 'Group',
     placeholder: 'None',
-    options: optionsFrom<{ group: string }[]>('cluster/ha/groups', (groups) => groups.map(({ group }) => group)),
+    options: optionsFrom<Reply<'GET cluster/ha/groups'>>('cluster/ha/groups', (groups) => groups.map(({ group }) => group)),
   },
   { name: 'comment', label: 'Comment' },
 ];
@@ -130,7 +127,7 @@ export function AddResource({ services }: { services: Service[] }): VNode {
       ...withoutDefaults(ownValues(values), RESOURCE_DEFAULTS),
       options: formatOptions(options) || undefined,
     };
-    return { method: 'POST', path: 'cluster/ha/resources', params };
+    return requestTo('POST cluster/ha/resources', params);
   };
   return (
     <Action
@@ -175,7 +172,7 @@ function Edit({ resource }: { resource: HaResource }): VNode {
       needs={MANAGES_HA}
       fields={isGuestId(sid) && !initial.options ? FIELDS : [...FIELDS, optionsField]}
       initial={initial}
-      request={(values) => ({ method: 'PUT', path: pathOf(sid), params: { ...params(values), digest } })}
+      request={(values) => requestTo('PUT cluster/ha/resources/{sid}', { ...params(values), digest, sid })}
       cli={initial.options ? undefined : forGuests(sid, 'set', params)}
     />
   );
@@ -227,7 +224,7 @@ export function ResourceActions({ service, nodes }: { service: Service; nodes: H
           },
         ]}
         initial={{ purge: '1' }}
-        request={(params) => ({ method: 'DELETE', path: pathOf(sid), params })}
+        request={(params) => requestTo('DELETE cluster/ha/resources/{sid}', { ...params, sid })}
       >
         <p>
           {isGuestId(sid)

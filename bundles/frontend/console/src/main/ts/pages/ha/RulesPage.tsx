@@ -3,6 +3,7 @@ import { command } from '../../api/commands';
 import { route, type Params } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
+import type { ItemOf } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Absent, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
@@ -13,21 +14,7 @@ import { MANAGES_HA, nameField, nodeFields, nodeValues, withoutDefaults, withPri
 import type { HaResource } from './status';
 
 /** A rule or a group. */
-interface Entry {
-  type: string;
-  rule?: string;
-  group?: string;
-  resources?: string;
-  nodes?: string;
-  affinity?: string;
-  strict?: number;
-  restricted?: number;
-  nofailback?: number;
-  disable?: number;
-  comment?: string;
-  errors?: Record<string, string>;
-  digest: string;
-}
+type Entry = Partial<ItemOf<'GET cluster/ha/rules'> & ItemOf<'GET cluster/ha/groups'>>;
 
 /** What distinguishes the three tables of the page. */
 interface Kind {
@@ -64,7 +51,7 @@ const KINDS: Kind[] = [
     title: 'Node affinity',
     noun: 'node rule',
     purpose: 'A node rule makes resources prefer or require certain nodes.',
-    columns: [RESOURCES, NODES, { title: 'Strict', value: ({ strict }) => yesNo(strict) }],
+    columns: [RESOURCES, NODES, { title: 'Strict', value: ({ strict }) => yesNo(Boolean(strict)) }],
     fields: (nodes) => [
       MEMBERS,
       ...nodes,
@@ -106,8 +93,8 @@ const KINDS: Kind[] = [
     purpose: 'A group is the older form of a node rule. A resource names its group.',
     columns: [
       NODES,
-      { title: 'Restricted', value: ({ restricted }) => yesNo(restricted) },
-      { title: 'Failback', value: ({ nofailback }) => yesNo(!nofailback) },
+      { title: 'Restricted', value: ({ restricted }) => yesNo(Boolean(restricted)) },
+      { title: 'Failback', value: ({ nofailback }) => yesNo(Boolean(!nofailback)) },
     ],
     fields: (nodes) => [
       ...nodes,

@@ -1,41 +1,22 @@
 /** Interprets `/cluster/ha/status/current` and `/cluster/ha/resources`. */
 
+import type { ItemOf } from '../../api/routes';
 import type { Tone } from '../../ui/Status';
 import { count } from '../../ui/format';
 
-export interface HaNode {
-  type: 'lrm';
-  node: string;
-  state: string;
-  fencing: string;
-}
+/** The entries that have a key. The schema does not list the values of `type`. */
+type EntryWith<Key extends string, Type> = Extract<ItemOf<'GET cluster/ha/status/current'>, Record<Key, unknown>> & {
+  type: Type;
+};
 
-interface ServiceEntry {
-  type: 'service';
-  sid: string;
-  node: string;
-  state: string;
-  crm_state: string;
-  problem?: string;
-}
+export type HaNode = EntryWith<'fencing', 'lrm'>;
+type ServiceEntry = EntryWith<'sid', 'service'>;
 
 export type StatusEntry =
-  | { type: 'quorum'; quorate: number }
-  | { type: 'master'; node: string; status: string }
-  | { type: 'fencing'; 'armed-state': string; resource_mode?: string }
-  | HaNode
-  | ServiceEntry;
+  EntryWith<'quorate', 'quorum'> | EntryWith<'status', 'master'> | EntryWith<'armed-state', 'fencing'> | HaNode | ServiceEntry;
 
 /** A section of `ha/resources.cfg`. Further keys are the options of its type. */
-export interface HaResource {
-  sid: string;
-  type: string;
-  digest: string;
-  state?: string;
-  group?: string;
-  comment?: string;
-  errors?: Record<string, string>;
-}
+export type HaResource = ItemOf<'GET cluster/ha/resources'>;
 
 export interface Service {
   sid: string;

@@ -3,6 +3,7 @@ import { pvesh } from '../../api/commands';
 import { route, withQuery } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { NodeResource } from '../../api/resources';
+import type { ElementOf, ItemOf, Reply } from '../../api/routes';
 import { here, parameter } from '../../frame/router';
 import { Command } from '../../ui/Copy';
 import { Facts, Loaded, Section } from '../../ui/Layout';
@@ -10,30 +11,9 @@ import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { bytes } from '../../ui/format';
 
-interface Disk {
-  devpath: string;
-  type: string;
-  size: number;
-  used?: string;
-  model?: string;
-  serial?: string;
-  health?: string;
-}
-
-interface Attribute {
-  id: string;
-  name: string;
-  value?: number;
-  worst?: number;
-  threshold?: number;
-  raw?: string;
-}
-
-interface SmartReport {
-  health: string;
-  attributes?: Attribute[];
-  text?: string;
-}
+type Disk = ItemOf<'GET nodes/{node}/disks/list'>;
+type Attribute = ElementOf<SmartReport['attributes']>;
+type SmartReport = Reply<'GET nodes/{node}/disks/smart'>;
 
 const ONCE = { seconds: 0, events: false };
 

@@ -3,25 +3,14 @@ import { pvesh } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { NodeResource } from '../../api/resources';
+import type { ItemOf } from '../../api/routes';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { yesNo } from '../../ui/format';
 
-interface Interface {
-  iface: string;
-  type: string;
-  active?: number;
-  autostart?: number;
-  cidr?: string;
-  cidr6?: string;
-  gateway?: string;
-  gateway6?: string;
-  bridge_ports?: string;
-  slaves?: string;
-  comments?: string;
-}
+type Interface = ItemOf<'GET nodes/{node}/network'>;
 
 const lines = (...values: (string | undefined)[]) => values.filter(Boolean).join('\n');
 

@@ -4,27 +4,15 @@ import { pvesh } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { NodeResource } from '../../api/resources';
+import type { Reply } from '../../api/routes';
 import { Command } from '../../ui/Copy';
 import { History, type HistoryChart } from '../../ui/History';
 import { Columns, Facts, Loaded, Section } from '../../ui/Layout';
 import { Notice, shareOf, Usage } from '../../ui/Status';
 import { bytes, count, decimal, duration, percent, rate } from '../../ui/format';
 
-interface Capacity {
-  used: number;
-  total: number;
-}
-
-interface NodeStatus {
-  uptime: number;
-  loadavg: string[];
-  kversion: string;
-  pveversion: string;
-  cpuinfo: { cpus: number; model: string; sockets: number };
-  memory: Capacity;
-  swap: Capacity;
-  rootfs: Capacity;
-}
+type Capacity = NodeStatus['memory'];
+type NodeStatus = Reply<'GET nodes/{node}/status'>;
 
 const CHARTS: HistoryChart[] = [
   { title: 'CPU', format: percent, columns: { cpu: 'Usage', iowait: 'I/O wait' } },

@@ -3,15 +3,12 @@ import { pvesh } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { NodeResource } from '../../api/resources';
+import type { Reply } from '../../api/routes';
 import { Command } from '../../ui/Copy';
 import { Facts, Loaded, Section } from '../../ui/Layout';
 
 /** `localtime` is the node's wall clock, counted as if it were UTC. */
-interface Clock {
-  time: number;
-  localtime: number;
-  timezone: string;
-}
+type Clock = Reply<'GET nodes/{node}/time'>;
 
 const wallClock = (seconds: number) => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');
 

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { command } from '../../api/commands';
-import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import { ROOT_EQUIVALENT } from '../../api/rights';
+import { requestTo } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Absent, Loaded, Section } from '../../ui/Layout';
@@ -30,7 +30,7 @@ function PluginSection({ plugin: { name, rows, tone, verdict, rolledOut } }: { p
         {...common}
         label="Roll back"
         title={`Roll back ${name}`}
-        request={() => ({ method: 'POST', path: route`cluster/plugins/${name}/rollback` })}
+        request={() => requestTo('POST cluster/plugins/{name}/rollback', { name })}
         cli={() => command(['quorate', 'plugin', 'rollback', name])}
       >
         <p>
@@ -42,7 +42,7 @@ function PluginSection({ plugin: { name, rows, tone, verdict, rolledOut } }: { p
         label="Remove"
         title={`Remove ${name}`}
         kind="danger"
-        request={() => ({ method: 'DELETE', path: route`cluster/plugins/${name}` })}
+        request={() => requestTo('DELETE cluster/plugins/{name}', { name })}
         cli={() => command(['quorate', 'plugin', 'remove', name])}
       >
         <p>The plugin and its JAR files are removed from all nodes. A built-in bundle that it replaced is restored.</p>

@@ -1,12 +1,7 @@
 import { useQuery, type Query } from '../../api/query';
+import type { ItemOf } from '../../api/routes';
 
-export interface Panel {
-  plugin: string;
-  version: string;
-  title: string;
-  /** The URL of the ES module, which changes with the panel's files. */
-  module: string;
-}
+export type Panel = ItemOf<'GET cluster/panels'>;
 
 /** Reads the panels that the serving node offers to the user. */
 export function usePanelList(): Query<Panel[]> {

@@ -1,17 +1,11 @@
 /** Sums up the state of each plugin across the nodes. */
 
+import type { ItemOf } from '../../api/routes';
 import type { Tone } from '../../ui/Status';
 import { count, list } from '../../ui/format';
 
 /** One plugin on one node. */
-export interface PluginRow {
-  name: string;
-  node: string;
-  version: string;
-  state: string;
-  source: string;
-  detail: string;
-}
+export type PluginRow = ItemOf<'GET cluster/plugins'>;
 
 export interface Plugin {
   name: string;

@@ -3,6 +3,7 @@ import { command } from '../../api/commands';
 import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { StorageResource } from '../../api/resources';
+import type { ItemOf } from '../../api/routes';
 import { link } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
@@ -10,14 +11,7 @@ import { Loaded, Section } from '../../ui/Layout';
 import { Table, type Column } from '../../ui/Table';
 import { bytes, time } from '../../ui/format';
 
-interface Volume {
-  volid: string;
-  content: string;
-  format: string;
-  size: number;
-  vmid?: number;
-  ctime?: number;
-}
+type Volume = ItemOf<'GET nodes/{node}/storage/{storage}/content'>;
 
 const COLUMNS: Column<Volume>[] = [
   { title: 'Volume', value: (volume) => volume.volid },

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { belowProxmox } from '../../api/host';
 import { useQuery } from '../../api/query';
 import type { StatusEntry } from '../../api/resources';
+import type { Reply } from '../../api/routes';
 import { Command } from '../../ui/Copy';
 import { History, type HistoryChart } from '../../ui/History';
 import { Icon } from '../../ui/Icon';
@@ -12,7 +13,7 @@ import { useConnections, useExplanation } from '../cluster/queries';
 import { Findings } from './Findings';
 import { Tiles } from './Tiles';
 import './summary.css';
-import { verdictOf, type Finding, type Verdict } from './verdict';
+import { verdictOf, type Verdict } from './verdict';
 
 const seconds = (value: number) => latency(value * 1e6);
 
@@ -43,7 +44,7 @@ function Headline({ tone, title, details }: Verdict): VNode {
 
 export default function Summary(): VNode {
   const status = useQuery<StatusEntry[]>('cluster/status', { seconds: 5 });
-  const health = useQuery<{ findings: Finding[] }>('cluster/health', { seconds: 3 });
+  const health = useQuery<Reply<'GET cluster/health'>>('cluster/health', { seconds: 3 });
   const clustered = status.data?.some(({ type }) => type === 'cluster') ?? false;
   const quorum = useExplanation(clustered);
   const links = useConnections(clustered);

@@ -1,19 +1,13 @@
 /** Condenses the state of the cluster into one verdict. */
 
 import type { StatusEntry } from '../../api/resources';
+import type { ElementOf, Reply } from '../../api/routes';
 import { count, list } from '../../ui/format';
 import { isBroken, type Connection } from '../cluster/connections';
 import { describeQuorum, type Explanation } from '../cluster/explanation';
 
 /** An entry of `/cluster/health`. */
-export interface Finding {
-  severity: string;
-  check: string;
-  nodes: string[];
-  message: string;
-  remedy: string;
-  stale: number;
-}
+export type Finding = ElementOf<Reply<'GET cluster/health'>['findings']>;
 
 /** The sources overlap on purpose: a health check runs only every two seconds, and its bundle may be stopped. */
 export interface Observations {

@@ -1,32 +1,11 @@
 /** The reply of `/cluster/timeline`, and the chains of causes in it. */
 
+import type { ElementOf, Reply } from '../../api/routes';
 import type { Tone } from '../../ui/Status';
 import { time } from '../../ui/format';
 
-export interface ClusterEvent {
-  id: string;
-  /** ISO 8601, corrected for the offset of the node's clock. */
-  time: string;
-  node: string;
-  event: string;
-  severity: string;
-  message: string;
-  /** The ID of the cause; empty if none is known. */
-  cause: string;
-  actor: string;
-  reason: string;
-  data: Record<string, unknown>;
-}
-
-export interface TimelineReply {
-  /** Oldest first. */
-  events: ClusterEvent[];
-  /** The causes that the filter did not select. */
-  causes: ClusterEvent[];
-  nodes: { node: string; answered: number; problem: string }[];
-  truncated: number;
-}
-
+export type ClusterEvent = ElementOf<TimelineReply['events']>;
+export type TimelineReply = Reply<'GET cluster/timeline'>;
 export type EventIndex = Map<string, ClusterEvent>;
 
 export interface Chain {
