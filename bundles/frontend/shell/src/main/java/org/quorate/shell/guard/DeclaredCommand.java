@@ -79,6 +79,10 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         for (var argument : arguments) {
             switch (argument) {
                 case null -> throw new CommandFailedException(name + ": an argument has no value; check its variable");
+                case CharSequence text -> texts.add(text.toString());
+                // A list is the content of the file here, not several arguments.
+                case Object content
+                when name.equals("tree:put") -> texts.add(String.valueOf(session.convert(String.class, content)));
                 case Collection<?> list -> list.forEach(element -> texts.add(String.valueOf(element)));
                 case Object[] array -> Stream.of(array).map(String::valueOf).forEach(texts::add);
                 default -> texts.add(argument.toString());
