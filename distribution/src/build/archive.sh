@@ -146,7 +146,7 @@ start_node node
 train -Xshare:auto
 
 start_node node-rest --rest 127.0.0.1:0
-train -XX:AOTCacheOutput="$home/client.aot" help "pvesh get /cluster/status" "qm list" "ha-manager status" \
+train -XX:AOTCacheOutput="$home/client.aot" help status "feature list" "pvesh get /cluster/status" "qm list" "ha-manager status" \
     "pvesh get /cluster/resources --output-format json" "pveum user add training@pve --password" "pveum user list" \
     "pvesh create /access/ticket --username training@pve --password"
 install_cache client

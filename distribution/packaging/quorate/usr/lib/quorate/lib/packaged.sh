@@ -69,7 +69,8 @@ check_java_options() {
 }
 
 # Only the machine's own node gets the mount and the port; a node in another home would compete for them.
-if [ "${1:-}" = node ] && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] && ! has_option --home "$@" && ! has_option --help "$@"; then
+case "${1:-} ${2:--}" in "node -"*) starts_node=true ;; *) starts_node=false ;; esac
+if $starts_node && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] && ! has_option --home "$@" && ! has_option --help "$@"; then
     [ -z "$defaults_error" ] || refuse "$defaults_error"
     options_file=$defaults
     QUORATE_JAVA_OPTS=${given_java_options:-${QUORATE_JAVA_OPTS:-}}

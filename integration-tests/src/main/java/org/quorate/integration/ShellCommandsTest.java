@@ -63,7 +63,7 @@ public class ShellCommandsTest {
                 .contains("ACTIVE")
                 .hasLineCount(1);
         assertThat(run("node:state")).contains("pid=" + ProcessHandle.current().pid());
-        assertThat(run("shell:help")).contains("pvecm:expected", "Set the expected votes");
+        assertThat(run("shell:help pvecm")).contains("pvecm:expected", "Set the expected votes");
     }
 
     @Test

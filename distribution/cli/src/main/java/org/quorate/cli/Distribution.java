@@ -1,6 +1,7 @@
 package org.quorate.cli;
 
 import java.nio.file.Path;
+import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
 
 /** Locates the installation. */
@@ -14,5 +15,10 @@ public final class Distribution {
             throw StartException.environment("quorate.distribution is not set; start with bin/quorate");
         }
         return Path.of(directory);
+    }
+
+    /** Reads the catalog of the shell commands. */
+    public static Catalog catalog() throws StartException {
+        return Catalog.read(directory());
     }
 }

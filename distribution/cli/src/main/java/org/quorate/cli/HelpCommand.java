@@ -16,11 +16,11 @@ final class HelpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         if (command.isEmpty()) {
-            System.out.print(CommandCatalog.group().help());
+            System.out.print(CommandCatalog.help(Distribution.catalog()));
             return 0;
         }
         var arguments = new ArrayList<>(command);
-        arguments.add(1, "--help");
+        arguments.add("--help");
         return Main.run(arguments);
     }
 }

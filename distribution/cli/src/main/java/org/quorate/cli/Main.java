@@ -6,12 +6,13 @@ import java.util.List;
 import org.quorate.cli.api.PveshProgram;
 import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
-import org.quorate.cli.client.FirewallProgram;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
-import org.quorate.cli.plugin.PluginProgram;
+import org.quorate.cli.plugin.NewCommand;
 import org.quorate.cli.pve.PveProgram;
+import org.quorate.cli.tree.NounProgram;
 import org.quorate.launcher.StartException;
+import org.quorate.pve.formats.Spelling;
 
 /** The program {@code quorate}: the first argument is the command. */
 public final class Main {
@@ -57,24 +58,43 @@ public final class Main {
     public static int run(List<String> arguments) throws StartException {
         String command = arguments.isEmpty() ? "help" : arguments.getFirst();
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
-        if (rest.equals(List.of("--version"))
-                && (List.of("pvecm", "pvesh", "pveum").contains(command)
-                        || CorosyncTool.NAMES.contains(command)
-                        || PveProgram.NAMES.contains(command))) {
+        if (rest.equals(List.of("--version")) && CommandCatalog.programs().contains(command)) {
             return new VersionCommand().call();
-        }
-        if (PveProgram.NAMES.contains(command)) {
-            return PveProgram.run(command, rest);
         }
         return switch (command) {
             case "pvecm" -> PvecmProgram.run(rest);
             case "pvesh" -> PveshProgram.run(rest);
             case "pveum" -> PveumProgram.run(rest);
-            case "node" -> NodeCommand.run(rest, System.getProperty("quorate.options.file"));
-            case "plugin" -> PluginProgram.run(rest);
-            case "firewall" -> FirewallProgram.run(rest);
+            case "--version" -> run("version", rest);
+            case "--help", "-h" -> run("help", rest);
             case "corosync-cfgtool", "corosync-quorumtool", "corosync-cmapctl" -> CorosyncTool.run(command, rest);
-            default -> Commands.run("quorate " + command, CommandCatalog.command(command), rest);
+            default -> run(command, rest);
         };
+    }
+
+    private static int run(String command, List<String> rest) throws StartException {
+        var name = "quorate " + command;
+        var verb = rest.isEmpty() || rest.getFirst().startsWith("-") ? "" : rest.getFirst();
+        if (command.equals("plugin") && verb.equals("new")) {
+            return Commands.run(name + " new", new NewCommand(), rest.subList(1, rest.size()));
+        }
+        boolean hasVerbs = CommandCatalog.WITH_VERBS.contains(command);
+        if (PveProgram.NAMES.contains(command) || !CommandCatalog.isLocal(command) || (hasVerbs && !verb.isEmpty())) {
+            var catalog = Distribution.catalog();
+            return new NounProgram(catalog, command, rest)
+                    .run()
+                    .orElseThrow(() -> StartException.usage("unknown command " + command + "; see 'quorate help'"
+                            + (command.startsWith("-")
+                                    ? "; options follow the command"
+                                    : Spelling.hint(command, CommandCatalog.names(catalog)))));
+        }
+        if (hasVerbs && rest.equals(List.of("--help"))) {
+            System.out.print(Commands.help(
+                    CommandCatalog.model(Distribution.catalog(), command).setCommandName(name)));
+            return 0;
+        }
+        return command.equals("node")
+                ? NodeCommand.run(rest, System.getProperty("quorate.options.file"))
+                : Commands.run(name, CommandCatalog.command(command), rest);
     }
 }

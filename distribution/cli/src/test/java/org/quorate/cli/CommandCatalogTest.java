@@ -2,17 +2,34 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.declaration.CommandSyntax;
 
 class CommandCatalogTest {
     @Test
     void theListOfCommandsIsThatOfTheFullModel() throws StartException {
-        assertThat(CommandCatalog.group().help())
-                .isEqualTo(Commands.help(CommandCatalog.group().model()));
         assertThat(PvecmProgram.group().help())
                 .isEqualTo(Commands.help(PvecmProgram.group().model()));
+    }
+
+    @Test
+    void helpGroupsTheNounsAndOmitsAliases() {
+        var catalog = Catalog.of(List.of(entry("file", ""), entry("tree", "file list"), entry("gadget", "")));
+
+        assertThat(CommandCatalog.help(catalog))
+                .containsPattern("Files +file, export, import")
+                .containsPattern("Other +gadget")
+                .contains("pvecm", "ha-manager")
+                .doesNotContain("tree");
+    }
+
+    private static Catalog.Entry entry(String noun, String aliasOf) {
+        return new Catalog.Entry(
+                new CommandSyntax(List.of(noun, "list"), "List.", List.of(), List.of(), false), "list", aliasOf);
     }
 }

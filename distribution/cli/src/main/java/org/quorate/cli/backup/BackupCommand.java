@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.quorate.cli.archive.TarWriter;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.IoErrors;
@@ -35,6 +37,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Mixin
     private NodeLocation location = new NodeLocation();
+
+    @Mixin
+    private JsonOption output = new JsonOption();
 
     @Parameters(paramLabel = "FILE", description = "The archive to create.")
     private Path file = Path.of("");
@@ -101,7 +106,17 @@ public final class BackupCommand implements Callable<Integer> {
             tar.commit();
         }
         snapshot.notes().forEach(note -> System.err.println("warning: " + note));
-        System.out.println("saved " + contents.size() + " files, with version " + tree.version()
-                + " of the cluster file system (" + (tree.entries() - 1) + " entries), to " + file);
+        output.print(
+                "saved " + contents.size() + " files, with version " + tree.version() + " of the cluster file system ("
+                        + (tree.entries() - 1) + " entries), to " + file,
+                Map.of(
+                        "file",
+                        file.toString(),
+                        "files",
+                        contents.size(),
+                        "version",
+                        tree.version(),
+                        "entries",
+                        tree.entries() - 1));
     }
 }

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.cli.transfer.Databases;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.FileTrees;
@@ -32,6 +34,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Mixin
     private NodeLocation location = new NodeLocation();
+
+    @Mixin
+    private JsonOption output = new JsonOption();
 
     @Option(names = "--verify", description = "Only verify the archive. The node may be running.")
     private boolean verifyOnly;
@@ -94,8 +99,23 @@ public final class RestoreCommand implements Callable<Integer> {
         var manifest = ArchiveReader.extract(file, directory);
         try {
             var tree = Databases.read(directory.resolve("db/config.db"));
-            System.out.println(file + " is intact: host " + manifest.host() + ", " + manifest.created() + ", version "
-                    + tree.version() + " of the cluster file system (" + (tree.entries() - 1) + " entries)");
+            var summary = file + " is intact: host " + manifest.host() + ", " + manifest.created() + ", version "
+                    + tree.version() + " of the cluster file system (" + (tree.entries() - 1) + " entries)";
+            if (verifyOnly) {
+                output.print(
+                        summary,
+                        Map.of(
+                                "host",
+                                manifest.host(),
+                                "created",
+                                String.valueOf(manifest.created()),
+                                "version",
+                                tree.version(),
+                                "entries",
+                                tree.entries() - 1));
+            } else {
+                output.printText(summary);
+            }
             manifest.notes().forEach(note -> System.err.println("warning: " + note));
             return tree;
         } catch (StoreException e) {
@@ -128,10 +148,21 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " nothing was changed");
                 }
                 plan.prepare(tree, wholeCluster, sharedOnly);
-                System.out.println("restored " + home + "; the replaced files are in " + replacement.commit());
-                plan.notes().forEach(System.out::println);
+                var replaced = replacement.commit().toString();
+                output.print(
+                        "restored " + home + "; the replaced files are in " + replaced,
+                        Map.of(
+                                "home",
+                                home.toString(),
+                                "replaced",
+                                replaced,
+                                "version",
+                                tree.version(),
+                                "notes",
+                                plan.notes()));
+                plan.notes().forEach(output::printText);
                 if (wholeCluster) {
-                    System.out.println("restore all other nodes with --cluster before you start any of them");
+                    output.printText("restore all other nodes with --cluster before you start any of them");
                 }
             } finally {
                 replacement.discard();

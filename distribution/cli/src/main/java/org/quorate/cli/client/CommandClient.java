@@ -1,17 +1,25 @@
 package org.quorate.cli.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.SecretInput;
 
 /** Runs one command in the shell of a node. */
 public final class CommandClient {
@@ -47,9 +55,54 @@ public final class CommandClient {
      */
     public static int run(Path home, String command, InputStream input, OutputStream output, OutputStream errors)
             throws StartException {
+        return run(home, Hello.command(command), () -> input, output, errors);
+    }
+
+    /** Runs a shell command on the streams of this process. Standard input is read only if the command reads it. */
+    public static int call(Path home, String command, List<String> arguments, boolean json) throws StartException {
+        var hello = Hello.command(statement(command, arguments, json))
+                .with(Boolean.getBoolean("quorate.terminal") ? Hello.Input.TERMINAL : Hello.Input.ON_REQUEST);
+        return run(
+                home,
+                hello,
+                () -> standardInput(command + " " + String.join(" ", arguments)),
+                new FileOutputStream(FileDescriptor.out),
+                new FileOutputStream(FileDescriptor.err));
+    }
+
+    /** Returns the statement that runs a shell command with exactly these arguments. */
+    public static String statement(String command, List<String> arguments, boolean json) {
+        var call = "quorate:__call " + command
+                + arguments.stream()
+                        .map(argument -> " '" + URLEncoder.encode(argument, StandardCharsets.UTF_8) + "'")
+                        .collect(Collectors.joining());
+        return json ? json(call) : call;
+    }
+
+    /** Returns the input for a statement. On a terminal, a secret is read without echo. */
+    static InputStream standardInput(String statement) throws StartException {
+        var console = SecretInput.isReadBy(statement) ? System.console() : null;
+        if (console == null || !console.isTerminal()) {
+            return new FileInputStream(FileDescriptor.in);
+        }
+        var secret = console.readPassword("%s", SecretInput.prompt(statement));
+        if (secret == null) {
+            throw StartException.usage("no input; nothing was changed");
+        }
+        return new ByteArrayInputStream((new String(secret) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private interface Source {
+        InputStream open() throws StartException;
+    }
+
+    private static int run(Path home, Hello hello, Source input, OutputStream output, OutputStream errors)
+            throws StartException {
         try (FrameChannel channel = NodeSocket.connect(home)) {
-            channel.write(Hello.command(command).bySystemUser().frame());
-            Thread.ofPlatform().daemon().name("input").start(() -> forward(input, channel));
+            channel.write(hello.bySystemUser().frame());
+            if (hello.input() == Hello.Input.AT_ONCE) {
+                startForwarding(input.open(), channel);
+            }
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {
                 switch (frame.get().type()) {
                     case STDOUT -> output.write(frame.get().payload());
@@ -57,7 +110,8 @@ public final class CommandClient {
                     case EXIT -> {
                         return frame.get().reader().getInt();
                     }
-                    case HELLO, STDIN, WINDOW ->
+                    case STDIN -> startForwarding(input.open(), channel);
+                    case HELLO, WINDOW ->
                         throw new IOException("unexpected " + frame.get().type());
                 }
             }
@@ -66,6 +120,10 @@ public final class CommandClient {
             throw StartException.environment("the node in " + home + " did not complete the command (" + e.getMessage()
                     + "); check whether it is stopping");
         }
+    }
+
+    private static void startForwarding(InputStream input, FrameChannel channel) {
+        Thread.ofPlatform().daemon().name("input").start(() -> forward(input, channel));
     }
 
     /** To the end of the input, or until nobody wants it. */

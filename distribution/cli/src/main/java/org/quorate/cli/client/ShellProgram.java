@@ -1,6 +1,5 @@
 package org.quorate.cli.client;
 
-import java.io.ByteArrayInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -16,7 +15,6 @@ import org.quorate.input.LimitedInput;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.Hello;
-import org.quorate.shell.wire.SecretInput;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -50,25 +48,13 @@ public final class ShellProgram implements Callable<Integer> {
         var output = new FileOutputStream(FileDescriptor.out);
         var errors = new FileOutputStream(FileDescriptor.err);
         if (command.isPresent()) {
-            return CommandClient.run(home, command.get(), commandInput(input), output, errors);
+            return CommandClient.run(
+                    home, command.get(), CommandClient.standardInput(String.valueOf(commandText)), output, errors);
         }
         if (Boolean.getBoolean("quorate.terminal")) {
             return PromptClient.run(home, input, output);
         }
         return CommandClient.run(home, script(input), InputStream.nullInputStream(), output, errors);
-    }
-
-    /** On a terminal, a secret is read without echo before the command starts. */
-    private InputStream commandInput(InputStream input) throws StartException {
-        var console = commandText != null && SecretInput.isReadBy(commandText) ? System.console() : null;
-        if (commandText == null || console == null || !console.isTerminal()) {
-            return input;
-        }
-        var secret = console.readPassword("%s", SecretInput.prompt(commandText));
-        if (secret == null) {
-            throw StartException.usage("quorate shell: no input; nothing was changed");
-        }
-        return new ByteArrayInputStream((new String(secret) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     private static String script(InputStream input) throws StartException {

@@ -3,8 +3,10 @@ package org.quorate.cli.migrate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
@@ -23,6 +25,9 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Mixin
     private NodeLocation location = new NodeLocation();
+
+    @Mixin
+    private JsonOption output = new JsonOption();
 
     @Option(names = "--apply", description = "Execute the plan.")
     private boolean apply;
@@ -90,14 +95,16 @@ public final class MigrateCommand implements Callable<Integer> {
         plan.check(force);
         if (apply) {
             plan.execute();
-            System.out.println(
+            output.print(
                     back
                             ? "the node is handed back"
-                            : "the node runs Quorate; check 'quorate pvecm status' before you migrate the next one");
+                            : "the node runs Quorate; check 'quorate pvecm status' before you migrate the next one",
+                    Map.of("applied", apply, "steps", plan.labels()));
         } else {
-            plan.print();
-            System.out.println(
-                    "the preflight checks passed, and nothing was changed; add --apply to execute this plan");
+            plan.labels().forEach(output::printText);
+            output.print(
+                    "the preflight checks passed, and nothing was changed; add --apply to execute this plan",
+                    Map.of("applied", apply, "steps", plan.labels()));
         }
         return 0;
     }
@@ -108,9 +115,11 @@ public final class MigrateCommand implements Callable<Integer> {
         if (apply) {
             throw StartException.environment(advice + "; nothing was changed");
         }
-        System.out.println(advice);
+        output.printText(advice);
         checkForPackage(machine);
-        System.out.println("the preflight checks of quorate-pve passed, and nothing was changed");
+        output.print(
+                "the preflight checks of quorate-pve passed, and nothing was changed",
+                Map.of("applied", false, "advice", advice));
     }
 
     private static void checkForPackage(Machine machine) throws StartException, IOException {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.spi.store.StoreException;
@@ -70,10 +71,8 @@ final class Plan {
         }
     }
 
-    void print() {
-        for (int i = 0; i < steps.size(); i++) {
-            System.out.println(label(i));
-        }
+    List<String> labels() {
+        return IntStream.range(0, steps.size()).mapToObj(this::label).toList();
     }
 
     private String label(int index) {

@@ -6,12 +6,15 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.Distribution;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,8 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         header = "Create a Maven project for a plugin.",
         description = "The project contains a working example and its tests. Build it with 'mvn verify' on JDK 25.")
-final class NewCommand implements Callable<Integer> {
+public final class NewCommand implements Callable<Integer> {
     private static final List<String> KINDS = List.of("fence", "transport", "command", "rest", "runtime");
+
+    @Mixin
+    private JsonOption output = new JsonOption();
 
     @Parameters(
             index = "0",
@@ -61,8 +67,10 @@ final class NewCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw StartException.environment("cannot create the project in " + directory + ": " + IoErrors.describe(e));
         }
-        System.out.println("Created a " + kind + " plugin in " + directory + ".");
-        System.out.println("Run 'mvn verify' there with JDK 25. README.md describes how to deploy it.");
+        output.print(
+                "Created a " + kind + " plugin in " + directory + ".",
+                Map.of("kind", kind, "directory", directory.toString()));
+        output.printText("Run 'mvn verify' there with JDK 25. README.md describes how to deploy it.");
         return 0;
     }
 

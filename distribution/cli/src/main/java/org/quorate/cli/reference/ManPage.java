@@ -1,6 +1,8 @@
 package org.quorate.cli.reference;
 
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -16,6 +18,14 @@ final class ManPage {
     /** Returns the name of the page, such as {@code pvecm-add}. */
     static String name(CommandLine command) {
         return command.getCommandSpec().qualifiedName("-");
+    }
+
+    /** Returns the subcommands without the mere aliases. */
+    static Map<String, CommandLine> listed(CommandLine command) {
+        var listed = new LinkedHashMap<>(command.getSubcommands());
+        listed.values()
+                .removeIf(nested -> nested.getCommandSpec().usageMessage().hidden());
+        return listed;
     }
 
     static String of(CommandLine command) {
@@ -43,7 +53,7 @@ final class ManPage {
                 .filter(option -> !option.hidden())
                 .forEach(option -> item(label(option), option.description()));
         section("COMMANDS", !command.getSubcommands().isEmpty());
-        command.getSubcommands()
+        listed(command)
                 .forEach((name, subcommand) ->
                         item(name, subcommand.getCommandSpec().usageMessage().header()));
         macro(".SH SEE ALSO");

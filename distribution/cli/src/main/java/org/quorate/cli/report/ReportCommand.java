@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.archive.TarWriter;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.cli.client.CommandClient.Answer;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeReplacement;
 import org.quorate.launcher.IoErrors;
@@ -69,6 +71,9 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin
     private NodeLocation location = new NodeLocation();
 
+    @Mixin
+    private JsonOption output = new JsonOption();
+
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -94,7 +99,9 @@ public final class ReportCommand implements Callable<Integer> {
                             .toAbsolutePath();
             TarWriter.checkTarget(PROGRAM, target);
             write(home, target);
-            System.out.println("wrote " + target + "; secrets are masked, but names and addresses are not");
+            output.print(
+                    "wrote " + target + "; secrets are masked, but names and addresses are not",
+                    Map.of("file", target.toString()));
             return 0;
         } catch (IOException e) {
             throw StartException.environment(

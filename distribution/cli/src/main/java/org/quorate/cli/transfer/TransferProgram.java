@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
+import org.quorate.cli.options.JsonOption;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
@@ -25,6 +27,7 @@ import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreException;
 import org.quorate.tree.RuntimeState;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,6 +37,9 @@ public abstract class TransferProgram implements Callable<Integer> {
     private static final Pattern HA_TRACES = Pattern.compile("ha/(owner|manager_status)|nodes/[^/]+/lrm_status");
 
     private final String command;
+
+    @Mixin
+    private JsonOption output = new JsonOption();
 
     @Option(
             names = "--home",
@@ -46,6 +52,8 @@ public abstract class TransferProgram implements Callable<Integer> {
 
     @Parameters(paramLabel = "PATH", description = "A directory or a config.db file.")
     private Path path = Path.of("");
+
+    record Summary(String text, Map<String, ?> members) {}
 
     private TransferProgram(String name) {
         command = "quorate " + name;
@@ -61,7 +69,7 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
 
         @Override
-        String transfer() throws StartException, StoreException, IOException {
+        Summary transfer() throws StartException, StoreException, IOException {
             return super.exported();
         }
     }
@@ -75,7 +83,7 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
 
         @Override
-        String transfer() throws StartException, StoreException, IOException {
+        Summary transfer() throws StartException, StoreException, IOException {
             return super.imported();
         }
     }
@@ -91,7 +99,7 @@ public abstract class TransferProgram implements Callable<Integer> {
     }
 
     /** Copies the files and returns a summary. */
-    abstract String transfer() throws StartException, StoreException, IOException;
+    abstract Summary transfer() throws StartException, StoreException, IOException;
 
     @Override
     public Integer call() throws StartException {
@@ -103,7 +111,8 @@ public abstract class TransferProgram implements Callable<Integer> {
                     command + ": give --home DIR of a node or --db FILE, but not both; see '" + command + " --help'");
         }
         try {
-            System.out.println(transfer());
+            var summary = transfer();
+            output.print(summary.text, summary.members);
             return 0;
         } catch (StoreException e) {
             throw StartException.environment(Objects.toString(e.getMessage()));
@@ -116,7 +125,7 @@ public abstract class TransferProgram implements Callable<Integer> {
         return homeDirectory != null ? homeDirectory.resolve("db/config.db") : Objects.requireNonNull(database);
     }
 
-    private String exported() throws StartException, StoreException, IOException {
+    private Summary exported() throws StartException, StoreException, IOException {
         boolean isDirectory = Files.isDirectory(path);
         if (Files.exists(path) && !(isDirectory && isEmpty(path))) {
             throw StartException.usage(
@@ -130,7 +139,9 @@ public abstract class TransferProgram implements Callable<Integer> {
             DirectoryTree.write(path, TreeItem.of(tree), problems);
             refuse(problems);
         }
-        return "exported " + (tree.entries() - 1) + " entries, version " + tree.version() + ", to " + path;
+        return new Summary(
+                "exported " + (tree.entries() - 1) + " entries, version " + tree.version() + ", to " + path,
+                Map.of("path", path.toString(), "entries", tree.entries() - 1, "version", tree.version()));
     }
 
     private static boolean isEmpty(Path folder) throws IOException {
@@ -139,7 +150,7 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
     }
 
-    private String imported() throws StartException, StoreException, IOException {
+    private Summary imported() throws StartException, StoreException, IOException {
         var problems = new ArrayList<String>();
         var items = withoutRuntimeState(
                 Files.isDirectory(path) ? DirectoryTree.read(path, problems) : TreeItem.of(Databases.read(path)));
@@ -179,7 +190,7 @@ public abstract class TransferProgram implements Callable<Integer> {
     }
 
     /** Validates the whole import before it creates or opens the database. */
-    private String merged(Path file, List<TreeItem> items, List<String> problems)
+    private Summary merged(Path file, List<TreeItem> items, List<String> problems)
             throws StartException, StoreException, IOException {
         TreeImport.of(Files.exists(file) ? Databases.read(file) : Tree.empty(), items, problems);
         refuse(problems);
@@ -192,8 +203,10 @@ public abstract class TransferProgram implements Callable<Integer> {
         }
     }
 
-    private static String summary(List<TreeItem> news, List<TreeItem> items) {
-        return "imported " + news.size() + " of " + items.size() + " entries; the others were already identical";
+    private static Summary summary(List<TreeItem> news, List<TreeItem> items) {
+        return new Summary(
+                "imported " + news.size() + " of " + items.size() + " entries; the others were already identical",
+                Map.of("entries", items.size(), "changed", news.size()));
     }
 
     private void refuse(List<String> problems) throws StartException {

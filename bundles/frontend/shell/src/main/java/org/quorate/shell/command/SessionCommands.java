@@ -1,6 +1,7 @@
 package org.quorate.shell.command;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,12 +12,14 @@ import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.shell.guard.GuardedCommand;
 import org.quorate.shell.result.CommandHelp;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.Json;
 import org.quorate.shell.result.JsonText;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.command.Table;
 
 /** What concerns the session itself. */
 @Component(service = SessionCommands.class)
@@ -28,9 +31,11 @@ public final class SessionCommands {
     public static final String LEAVE = ".quorate.leave";
 
     /** Of all bundles, plugins included, as far as they say what they do. */
-    @Descriptor("Lists the commands")
-    public List<CommandHelp> help(CommandSession session) {
-        return describe(session, _ -> true);
+    @Descriptor("Lists the commands by scope")
+    public List<HelpOverview.Entry> help(CommandSession session) {
+        return describe(session, _ -> true).stream()
+                .map(help -> new HelpOverview.Entry(help.command(), help.description()))
+                .toList();
     }
 
     /** Returns the selected commands that have a description, sorted by name. */
@@ -46,11 +51,26 @@ public final class SessionCommands {
         return help;
     }
 
-    /** Its arguments, too. */
-    @Descriptor("Shows the arguments and options of a command")
-    public String help(CommandSession session, @Descriptor("command") String command) throws CommandFailedException {
-        var name = String.valueOf(command);
-        return switch (session.get(name.contains(":") ? name : "*:" + name)) {
+    /** A scope takes precedence over a short name. With a final colon, the name is only a scope. */
+    @Descriptor("Describes the commands of a scope, or shows the arguments and options of a command")
+    public String help(
+            CommandSession session, @Descriptor("a scope, a command, or --all for all scopes") String subject)
+            throws CommandFailedException {
+        var name = String.valueOf(subject);
+        var command = session.get(name.contains(":") ? name : "*:" + name);
+        var prefix = name.equals("--all") ? "" : name.replaceFirst(":?$", ":");
+        var scope = Shell.getCommands(session).stream()
+                .filter(other -> other.startsWith(prefix) && !other.contains(":__"))
+                .sorted()
+                .toList();
+        if (!scope.isEmpty()) {
+            return table(session, scope)
+                    + (command instanceof GuardedCommand guarded
+                            ? "\n\nAs a command, '" + name + "' is " + guarded.name() + "; see 'help " + guarded.name()
+                                    + "'."
+                            : "");
+        }
+        return switch (command) {
             case GuardedCommand guarded -> (guarded.description() + "\n" + guarded.usage()).strip();
             case Function _ -> "'" + name + "' is part of the shell language; '" + name + " --help' shows its usage";
             case null, default ->
@@ -70,6 +90,23 @@ public final class SessionCommands {
         if (session.get(LEAVE) instanceof Runnable leave) {
             leave.run();
         }
+    }
+
+    private static String table(CommandSession session, List<String> commands) {
+        var table = new Table("Command", "Description");
+        for (var command : commands) {
+            var declared = session.get(command) instanceof GuardedCommand guarded
+                    ? guarded.declared()
+                    : List.<CommandSyntax>of();
+            if (declared.isEmpty()) {
+                table.row(command, description(session, command));
+            }
+            declared.stream()
+                    .sorted(Comparator.comparing(syntax -> String.join(" ", syntax.words())))
+                    .forEach(syntax ->
+                            table.row(String.join(" ", syntax.words()).replaceFirst(" ", ":"), syntax.summary()));
+        }
+        return table.toString().stripTrailing();
     }
 
     private static String description(CommandSession session, String command) {

@@ -1,6 +1,7 @@
 package org.quorate.shell.server;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
@@ -33,9 +34,13 @@ final class CommandRun {
         PrintStream out = FrameOutput.printer(channel, FrameType.STDOUT);
         PrintStream err = FrameOutput.printer(channel, FrameType.STDERR);
         var input = new PipedOutputStream();
-        try (var in = new PipedInputStream(input, INPUT_BUFFER_BYTES);
+        try (var received = new PipedInputStream(input, INPUT_BUFFER_BYTES);
+                InputStream in =
+                        hello.input() == Hello.Input.AT_ONCE ? received : new RequestedInput(received, channel);
                 CommandSession session = sessions.open(hello, in, out, err)) {
-            session.put(Operator.VARIABLE, new ScriptOperator(err));
+            session.put(
+                    Operator.VARIABLE,
+                    new ScriptOperator(err, Optional.of(in).filter(_ -> hello.input() == Hello.Input.TERMINAL)));
             Thread.ofVirtual().name("shell-input").start(() -> pump(session, input));
             int code = ExitCodes.OK;
             for (String statement : Script.statements(hello.command())) {
@@ -71,7 +76,8 @@ final class CommandRun {
 
     /** Until the client is gone, which expires the session: what runs in it is interrupted, and nothing more begins. */
     private void pump(CommandSession session, PipedOutputStream input) {
-        try (input) {
+        try (input;
+                session) { // the session closes first, so that a command cannot take this for the end of its input
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {
                 if (frame.get().type() == FrameType.STDIN) { // else a window without a prompt
                     feed(input, frame.get().payload());
@@ -80,7 +86,6 @@ final class CommandRun {
         } catch (IOException _) {
             // the conversation is over
         }
-        session.close();
     }
 
     private static void feed(PipedOutputStream input, byte[] bytes) {

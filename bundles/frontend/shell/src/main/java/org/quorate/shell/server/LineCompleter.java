@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.apache.felix.gogo.jline.Shell;
 import org.apache.felix.service.command.CommandSession;
 import org.jline.builtins.Completers;
@@ -14,72 +13,66 @@ import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
-import org.quorate.shell.guard.Argument;
+import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.operations.declaration.CommandSyntax.Argument;
 import org.quorate.shell.guard.GuardedCommand;
+import org.quorate.shell.guard.Usage;
 
-/**
- * Completes command names and the arguments that the profile defines. Other arguments are derived from the command's methods: options from
- * their annotations, and values from the hidden command that is named after the parameter, such as {@code __node}.
- */
+/** Completes command names, the arguments that the profile defines, and the words, options and values of each command's syntax. */
 record LineCompleter(CommandSession session) implements Completer, Completers.CompletionEnvironment {
-    /** A description that lists all values, such as "enable or disable". */
-    private static final Pattern CHOICES = Pattern.compile("\\w+(, \\w+)*,? or \\w+");
-
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
         new Completers.Completer(this).complete(reader, line, candidates);
         var found = new LinkedHashMap<String, Candidate>();
         if (line.wordIndex() > 0) {
             command(line.words().getFirst())
-                    .ifPresent(command -> command.overloads().stream()
-                            .flatMap(method -> complete(command, Argument.of(method), line).stream())
+                    .ifPresent(command -> syntax(command).stream()
+                            .flatMap(syntax -> complete(syntax, line).stream())
                             .forEach(candidate -> found.putIfAbsent(candidate.value(), candidate)));
         }
         candidates.forEach(candidate -> found.remove(candidate.value()));
         candidates.addAll(found.values());
     }
 
-    private List<Candidate> complete(GuardedCommand command, List<Argument> arguments, ParsedLine line) {
+    private static List<CommandSyntax> syntax(GuardedCommand command) {
+        var declared = command.declared();
+        return declared.isEmpty()
+                ? command.overloads().stream()
+                        .map(method -> Usage.syntax(command.scope(), command.function(), method))
+                        .toList()
+                : declared;
+    }
+
+    private List<Candidate> complete(CommandSyntax syntax, ParsedLine line) {
+        var typed = line.words().subList(1, line.wordIndex());
+        var words = syntax.subcommand();
+        int common = Math.min(typed.size(), words.size());
+        if (!typed.subList(0, common).equals(words.subList(0, common))) {
+            return List.of();
+        }
+        if (common < words.size()) {
+            return List.of(new Candidate(words.get(common)));
+        }
         if (line.word().startsWith("-")) {
-            return arguments.stream()
-                    .flatMap(argument -> argument.options().stream()
-                            .map(option ->
-                                    new Candidate(option, option, null, argument.description(), null, null, true)))
+            return syntax.options().stream()
+                    .flatMap(option -> option.spellings().stream()
+                            .map(name -> new Candidate(name, name, null, option.description(), null, null, true)))
                     .toList();
         }
         var before = new ArrayList<String>();
         Optional<Argument> pending = Optional.empty(); // the option whose value comes next
-        for (var word : line.words().subList(1, line.wordIndex())) {
-            var option = arguments.stream()
-                    .filter(argument -> argument.options().contains(word))
+        for (var word : typed.subList(common, typed.size())) {
+            var option = syntax.options().stream()
+                    .filter(argument -> argument.spellings().contains(word))
                     .findFirst();
             if (option.isEmpty() && pending.isEmpty()) {
                 before.add(word);
             }
-            pending = option.filter(argument -> !argument.flag());
+            pending = option.filter(argument -> !argument.isFlag());
         }
-        var positional = arguments.stream()
-                .filter(argument -> argument.options().isEmpty())
-                .toList();
-        return pending
-                .or(() -> positional.stream().skip(before.size()).findFirst())
-                .or(() -> positional.stream().filter(Argument::repeated).findFirst())
-                .map(argument -> values(command, argument, before))
-                .orElse(List.of())
-                .stream()
-                .map(Candidate::new)
-                .toList();
-    }
-
-    private List<String> values(GuardedCommand command, Argument argument, List<String> before) {
-        var description = argument.description().replace("'", "");
-        if (CHOICES.matcher(description).matches()) {
-            return List.of(description.split(",? or |, ", -1));
-        }
-        var function = ":__" + (argument.description().startsWith("node name") ? "node" : argument.name());
-        return command(command.scope() + function)
-                .or(() -> command("complete" + function))
-                .map(source -> source.candidates(session, before))
+        return pending.or(() -> syntax.operands().stream().skip(before.size()).findFirst())
+                .or(() -> syntax.operands().stream().filter(Argument::repeated).findFirst())
+                .map(argument -> new ValueCompleter(session, syntax, argument).complete(line, before))
                 .orElse(List.of());
     }
 

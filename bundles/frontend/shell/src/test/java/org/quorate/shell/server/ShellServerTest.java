@@ -20,11 +20,15 @@ import java.util.logging.Filter;
 import java.util.logging.Logger;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
+import org.apache.felix.service.command.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.node.NodeHome;
+import org.quorate.shell.command.Operator;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -255,6 +259,37 @@ class ShellServerTest {
         place.remove();
         assertThat(far.resolve("shell.sock.path")).doesNotExist();
         assertThat(place.socket().getParent()).doesNotExist();
+    }
+
+    @Test
+    void inputIsRequestedOnlyByACommandThatReadsIt() throws IOException {
+        try (FrameChannel silent = connect();
+                FrameChannel reading = connect()) {
+            silent.write(Hello.command("greet you").with(Hello.Input.ON_REQUEST).frame());
+            assertThat(answer(silent).output()).isEqualTo("hello you\n");
+
+            reading.write(Hello.command("peek").with(Hello.Input.ON_REQUEST).frame());
+            assertThat(reading.read().orElseThrow().type()).isEqualTo(FrameType.STDIN);
+            reading.write(new Frame(FrameType.STDIN, new byte[] {7}));
+            assertThat(answer(reading).output()).isEqualTo("7\n");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, true", "no, false", "'', false"})
+    void anOperatorAtATerminalIsAsked(String reply, boolean confirmed) throws IOException {
+        processor.addCommand(
+                "test",
+                (Function) (session, _) -> ((Operator) session.get(Operator.VARIABLE)).confirm("Continue?"),
+                "ask");
+        assertThat(run("ask")).isEqualTo(new Answer("true\n", "", 0));
+        try (FrameChannel channel = connect()) {
+            channel.write(Hello.command("ask").with(Hello.Input.TERMINAL).frame());
+            assertThat(channel.read().orElseThrow().payload()).asString(UTF_8).startsWith("Continue?");
+            assertThat(channel.read().orElseThrow().type()).isEqualTo(FrameType.STDIN);
+            channel.write(new Frame(FrameType.STDIN, (reply + "\n").getBytes(UTF_8)));
+            assertThat(answer(channel).output()).isEqualTo(confirmed + "\n");
+        }
     }
 
     private record Answer(String output, String errors, int exitCode) {}
