@@ -8,6 +8,7 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,5 +131,26 @@ class ComparisonTest {
                         "no success: GET /nodes/{node}",
                         "no refusal: GET /nodes/{node}");
         assertThat(coverage.needlessOmissions()).containsExactly("GET /nodes/{node}/time");
+    }
+
+    @Test
+    void aNewCommandIsCoveredOnlyIfEachOfItsOperationsHasAProbedBinding() {
+        var bindings = new Bindings(
+                Map.of(
+                        "GET /tokens",
+                        "list",
+                        "> user:token list",
+                        "list",
+                        "> user:token add",
+                        "add",
+                        "> old:list",
+                        "list",
+                        "> new:list",
+                        "list"),
+                Set.of("> old:list"));
+
+        assertThat(List.of("> new:list", "> old:list", "> user:token", "> gogo:echo"))
+                .filteredOn(subject -> bindings.cover(subject, "GET /tokens"::equals))
+                .containsExactly("> new:list");
     }
 }

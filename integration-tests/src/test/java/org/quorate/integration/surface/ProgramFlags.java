@@ -13,6 +13,7 @@ import org.quorate.integration.nodes.Program;
 
 /** Lists the commands of a distribution's programs, such as {@code pveum user add}, with their flags. */
 final class ProgramFlags {
+    private static final Pattern TABLE_ROW = Pattern.compile("'(.+)'\\) words='.*' options='(.*)' ;;");
     private static final Pattern USAGE = Pattern.compile("(?m)^  ([a-z-]+) +(.*(\\n {9}[\\[|].*)*)");
     private static final Pattern PVECM_COMMANDS =
             Pattern.compile("^(?:\\[?--(?:home DIR|json)]? )*([a-z]+(?: \\| [a-z]+)?)");
@@ -34,13 +35,29 @@ final class ProgramFlags {
         try (var programs = Files.list(result.bin)) {
             for (var program : programs.toList()) {
                 var name = program.getFileName().toString();
-                result.readCompletion(Files.readString(completions.resolve(name)), name, "_picocli_" + name);
+                var script = Files.readString(completions.resolve(name));
+                if (script.contains("_picocli_")) {
+                    result.readCompletion(script, name, "_picocli_" + name);
+                } else {
+                    result.readTable(script);
+                }
             }
         }
         return result.commands;
     }
 
-    /** Reads a function of the Bash completion, which the build generates from the picocli model. */
+    /** Reads the table of a Bash completion. As in release 0.2.0, a third word of {@code ha-manager} counts as an argument. */
+    private void readTable(String script) {
+        for (var row : TABLE_ROW.matcher(script).results().toList()) {
+            var name = row.group(1);
+            boolean onlyGroup = row.group(2).equals("--help") && script.contains("'" + name + " ");
+            if (!onlyGroup && !(name.startsWith("quorate ") && isProgram(name.split(" ", -1)[1]))) {
+                add(name.replaceFirst("^(ha-manager \\S+) .*", "$1"), row.group(2));
+            }
+        }
+    }
+
+    /** Reads a function of the Bash completion of release 0.2.0, which picocli generated. */
     private void readCompletion(String script, String command, String function) throws IOException {
         var body = Pattern.compile("(?s)function " + Pattern.quote(function)
                         + "\\(\\) \\{.*?local commands=\"(.*?)\"(.*?local arg_opts=.*?)\n")

@@ -91,8 +91,8 @@ class ReleasedSurfaceTest {
     }
 
     @Test
-    void eachCommandAndRouteHasASuccessAndARefusal() {
-        var coverage = new Coverage(probes, build);
+    void eachCommandAndRouteHasASuccessAndARefusal() throws IOException {
+        var coverage = new Coverage(probes, build, Bindings.read(Path.of("../distribution/target/quorate"), releases));
         assertThat(coverage.gaps()).as("add probes to %s/probes", SURFACE).isEmpty();
         assertThat(coverage.needlessOmissions()).as("needless omissions").isEmpty();
     }

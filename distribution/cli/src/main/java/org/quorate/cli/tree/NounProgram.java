@@ -96,7 +96,7 @@ public final class NounProgram {
         }
         if (options.help() || arguments.isEmpty()) {
             System.out.print(help.get()
-                    .replace("usage: " + noun + ":", "usage: " + branch.name() + " ")
+                    .replace(" " + noun + ":", " " + branch.name() + " ")
                     .replace("\n" + noun + ":", "\n" + noun + " "));
             return OptionalInt.of(options.help() ? 0 : StartException.CONFIGURATION);
         }

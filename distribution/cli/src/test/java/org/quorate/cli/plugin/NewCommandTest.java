@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.cli.Main;
 import org.quorate.launcher.StartException;
 
 class NewCommandTest {
@@ -48,7 +50,9 @@ class NewCommandTest {
     private void create(String kind, String... options) throws StartException {
         var arguments = new ArrayList<>(List.of("new", kind, project.toString()));
         arguments.addAll(List.of(options));
-        assertThat(PluginProgram.run(arguments)).isZero();
+        assertThat(Main.run(
+                        Stream.concat(Stream.of("plugin"), arguments.stream()).toList()))
+                .isZero();
     }
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ public final class SessionCommands {
     /** Of all bundles, plugins included, as far as they say what they do. */
     @Descriptor("Lists the commands by scope")
     public List<HelpOverview.Entry> help(CommandSession session) {
-        return describe(session, _ -> true).stream()
+        return describe(session, command -> !command.contains(":__")).stream()
                 .map(help -> new HelpOverview.Entry(help.command(), help.description()))
                 .toList();
     }
