@@ -56,7 +56,7 @@ public final class CommandCatalog {
             "help");
 
     /** Scopes of the shell that repeat other commands. */
-    private static final Set<String> UNLISTED = Set.of("corosync", "felix");
+    private static final Set<String> UNLISTED = Set.of("corosync", "felix", "tree");
 
     private static final String SUMMARY = "Run and manage the nodes of a Quorate cluster.";
 

@@ -19,13 +19,13 @@ class CommandCatalogTest {
 
     @Test
     void helpGroupsTheNounsAndOmitsAliases() {
-        var catalog = Catalog.of(List.of(entry("file", ""), entry("tree", "file list"), entry("gadget", "")));
+        var catalog = Catalog.of(List.of(entry("file", ""), entry("folder", "file list"), entry("gadget", "")));
 
         assertThat(CommandCatalog.help(catalog))
                 .containsPattern("Files +file, export, import")
                 .containsPattern("Other +gadget")
                 .contains("pvecm", "ha-manager")
-                .doesNotContain("tree");
+                .doesNotContain("folder");
     }
 
     private static Catalog.Entry entry(String noun, String aliasOf) {

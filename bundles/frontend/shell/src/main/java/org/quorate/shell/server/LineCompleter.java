@@ -43,7 +43,7 @@ record LineCompleter(CommandSession session) implements Completer, Completers.Co
                 : declared;
     }
 
-    private List<Candidate> complete(CommandSyntax syntax, ParsedLine line) {
+    List<Candidate> complete(CommandSyntax syntax, ParsedLine line) {
         var typed = line.words().subList(1, line.wordIndex());
         var words = syntax.subcommand();
         int common = Math.min(typed.size(), words.size());
