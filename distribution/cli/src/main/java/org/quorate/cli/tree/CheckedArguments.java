@@ -38,7 +38,10 @@ final class CheckedArguments {
                                 .map(argument -> files.contains(argument) ? absolute(argument) : argument)
                                 .toList();
             } catch (OperationException e) {
-                problem = e.getMessage();
+                problem = e.errors().entrySet().stream()
+                        .map(error -> "--" + error.getKey() + " " + error.getValue())
+                        .findFirst()
+                        .orElse(e.getMessage());
             }
         }
         throw StartException.usage(command.name() + ": " + problem + "; see '" + command.name() + " --help'");
