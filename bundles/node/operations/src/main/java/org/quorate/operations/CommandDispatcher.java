@@ -122,7 +122,7 @@ public final class CommandDispatcher {
                         String.join(" ", syntax.words()).replaceFirst(" ", ":")
                                 + (line == null
                                         ? " ..."
-                                        : line.text(parameter -> binding.isRecorded(parameter, done), done)),
+                                        : line.text((key, value) -> binding.isRecorded(key, value, done), done)),
                         !done && Thread.currentThread().isInterrupted() ? "interrupted" : outcome);
             }
         }

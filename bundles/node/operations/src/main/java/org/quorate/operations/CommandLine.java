@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -169,11 +169,11 @@ public final class CommandLine {
     }
 
     /** Returns the arguments as they were typed, each after a space, with only the recorded values. */
-    String text(Predicate<String> recorded, boolean succeeded) {
+    String text(BiPredicate<String, String> recorded, boolean succeeded) {
         return items.stream()
                 .map(item -> " " + item.prefix
                         + item.value
-                                .map(value -> recorded.test(item.name) ? value : item.prefix.isEmpty() ? "..." : "***")
+                                .map(value -> recorded.test(item.name, value) ? value : item.prefix.isEmpty() ? "..." : "***")
                                 // If an operand was forgotten, password=VALUE may have taken its place.
                                 .map(value -> succeeded || !item.prefix.isEmpty()
                                         ? value

@@ -195,8 +195,8 @@ public final class RouteDispatcher {
         route.path().match(request.path()).orElseThrow().keySet().forEach(parameters::remove);
         parameters.forEach((name, values) -> {
             if (status == OK || binding.declaration().parameters().containsKey(name)) {
-                details.add(name + "="
-                        + (binding.isRecorded(name, status == OK) ? quoted(String.join(",", values)) : "***"));
+                var value = String.join(",", values);
+                details.add(name + "=" + (binding.isRecorded(name, value, status == OK) ? quoted(value) : "***"));
             }
         });
         audit.completed(

@@ -38,6 +38,8 @@ class DispatchersTest {
         FULL
     }
 
+    record Pin(@Field("digits") @Secret String digits) {}
+
     record Disk(long vmid, Mode mode, boolean force, String author) implements Reply {}
 
     public static final class Disks implements OperationProvider {
@@ -74,6 +76,10 @@ class DispatchersTest {
         public String resolve(@Field("name") String name, @Field("node") String keep, @Field("yes") boolean yes) {
             return name + " " + keep + " " + yes;
         }
+
+        @Operation("Unlock.")
+        @Route("POST /unlock")
+        public void unlock(@Field("PIN") Pin pin) {}
 
         @Operation("List paths.")
         @Route("GET /nodes/{node}")
@@ -209,6 +215,33 @@ class DispatchersTest {
         assertThat(calls.request(new RootCaller(), "GET /files/root")).isEqualTo("/");
         assertThat(calls.request(new RootCaller(), "GET /files/root/a")).isEqualTo("root/a");
         assertThat(calls.request(new RootCaller(), "GET /nodes/n1")).isEqualTo(List.of("disks"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        options | vers=3,password=1234
+        options | name=admin,secret=1234
+        args    | -object secret,id=s0,data=1234
+        url     | https://joe:1234@example.org/
+        """)
+    void aCredentialInsideAnOpenParameterIsNotRecorded(String key, String value) throws Exception {
+        calls.request(new RootCaller(), "POST /keys", key + "=" + value);
+        calls.command("key", "set", key + "=" + value);
+        assertThat(records)
+                .containsExactly("root@pam POST keys: 200 (" + key + "=***)", "root@pam key:set " + key + "=***: done");
+    }
+
+    public static final class SecretGroup implements OperationProvider {
+        @Operation("Unlock.")
+        @Route("POST /unlock")
+        public void unlock(@Secret Pin pin) {}
+    }
+
+    @Test
+    void aSecretAnnotationIsNeverIgnored() throws Exception {
+        calls.request(new RootCaller(), "POST /unlock", "pin=1234");
+        assertThat(records).containsExactly("root@pam POST unlock: 200 (pin=***)");
+        assertThatThrownBy(() -> new DirectCalls(new SecretGroup())).hasMessageContaining("move @Secret");
     }
 
     public static final class Misspelled implements OperationProvider {

@@ -30,6 +30,7 @@ public final class Binding {
 
     private static final Pattern SECRET_NAME =
             Pattern.compile("(?i)pass|secret|token|keys?$|keyring|proxy|^env$|^args$");
+    private static final Pattern SECRET_VALUE = Pattern.compile("(?i)(pass\\w{0,8}|secret|token)=|://[^/\\s]*@");
 
     private record OnNode(@Field("node name") String node) {}
 
@@ -121,7 +122,7 @@ public final class Binding {
     }
 
     /** Returns whether the audit log may contain the value of a parameter. An undeclared one in a refused call could be a misspelled password. */
-    public boolean isRecorded(String name, boolean succeeded) {
+    public boolean isRecorded(String name, String value, boolean succeeded) {
         var rule = declaration.parameters().get(name);
         if (rule != null) {
             return !rule.secret() && (rule.isFlag() || !name.endsWith("password"));
@@ -131,7 +132,8 @@ public final class Binding {
                         .open
                         .filter(open -> !open.isAnnotationPresent(Secret.class))
                         .isPresent()
-                && !SECRET_NAME.matcher(name).find();
+                && !SECRET_NAME.matcher(name).find()
+                && !SECRET_VALUE.matcher(value).find();
     }
 
     /** Applies {@link Lenient} to the repeated keys and empty numbers of a command line. */

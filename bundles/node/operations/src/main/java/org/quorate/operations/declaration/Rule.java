@@ -74,7 +74,7 @@ public record Rule(
                 own.value(),
                 own.optional() || declared == Optional.class || declared == boolean.class || fallback.isPresent(),
                 declared == List.class,
-                element.isAnnotationPresent(Secret.class),
+                element.isAnnotationPresent(Secret.class) || constrained.isAnnotationPresent(Secret.class),
                 command && constrained.isAnnotationPresent(Lenient.class),
                 fallback,
                 alias == null ? List.of() : List.of(alias.value()));

@@ -1,5 +1,6 @@
 package org.quorate.operations.declaration;
 
+import org.quorate.spi.operation.Secret;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -79,6 +80,9 @@ final class Signature {
             open = Optional.of(element);
             return Input::open;
         } else if (type.isRecord()) {
+            if (element.isAnnotationPresent(Secret.class)) {
+                throw new IllegalArgumentException("move @Secret from the group " + javaName + " to its components");
+            }
             var members = fields(type).stream()
                     .map(field -> source(field, field.getName(), field.getType(), field.getGenericType()))
                     .toList();
