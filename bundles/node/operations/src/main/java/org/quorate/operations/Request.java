@@ -1,5 +1,6 @@
 package org.quorate.operations;
 
+import org.quorate.spi.operation.OperationException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ public record Request(
     public interface Server {
         /** Returns the name of the front end in the audit log. */
         String program();
+
+        /** Returns the status with which the server answers an exception other than an {@link OperationException}. */
+        default int status(RuntimeException failure) {
+            return OperationException.Kind.FAILED.status();
+        }
 
         /** Sends the request to the named node and returns the reply; empty if that is this node. */
         default Optional<?> forward(String node) {

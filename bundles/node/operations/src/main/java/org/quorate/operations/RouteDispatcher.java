@@ -142,6 +142,9 @@ public final class RouteDispatcher {
         } catch (OperationException e) {
             status = e.kind().status();
             throw e;
+        } catch (RuntimeException e) {
+            status = server.status(e);
+            throw e;
         } finally {
             // The node that handles a request records it. Anonymous callers must not be able to fill the log.
             if (forwarded.isEmpty() && !binding.declaration().isForWorld()) {
@@ -186,7 +189,7 @@ public final class RouteDispatcher {
         var binding = route.binding();
         var user = request.context().caller().getName();
         var action = request.method() + " " + String.join("/", request.path());
-        if (binding.isReadOnly() && !server.logsReads()) {
+        if ((binding.isReadOnly() || route.method().equals("GET")) && !server.logsReads()) {
             audit.read(server.program(), user, action + ": " + status);
             return;
         }

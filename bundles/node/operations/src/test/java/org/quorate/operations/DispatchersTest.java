@@ -81,6 +81,11 @@ class DispatchersTest {
         @Route("POST /unlock")
         public void unlock(@Field("PIN") Pin pin) {}
 
+        @Operation("Show or set the mode.")
+        @Route(value = "GET /mode", fixed = "mode")
+        @Route("PUT /mode")
+        public void mode(@Field("mode") Optional<Mode> mode) {}
+
         @Operation("List paths.")
         @Route("GET /nodes/{node}")
         public List<String> index(Subpaths below) {
@@ -242,6 +247,13 @@ class DispatchersTest {
         calls.request(new RootCaller(), "POST /unlock", "pin=1234");
         assertThat(records).containsExactly("root@pam POST unlock: 200 (pin=***)");
         assertThatThrownBy(() -> new DirectCalls(new SecretGroup())).hasMessageContaining("move @Secret");
+    }
+
+    @Test
+    void aChangeIsRecordedAlthoughItsMethodAlsoServesARead() throws Exception {
+        calls.request(new RootCaller(), "GET /mode");
+        calls.request(new RootCaller(), "PUT /mode", "mode=full");
+        assertThat(records).containsExactly("root@pam PUT mode: 200 (mode=full)");
     }
 
     public static final class Misspelled implements OperationProvider {

@@ -89,6 +89,7 @@ public final class Guards implements DynamicFeature, Feature {
     public boolean configure(FeatureContext context) {
         document.begin();
         context.register(new GuardRequirement.Marker());
+        context.register(new EarlyRefusals(audit));
         // After the other filters, which normalize the request.
         context.register(
                 new OperationFilter(

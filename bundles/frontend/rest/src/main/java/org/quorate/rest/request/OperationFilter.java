@@ -1,5 +1,6 @@
 package org.quorate.rest.request;
 
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.NameBinding;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -81,6 +82,13 @@ final class OperationFilter implements ContainerRequestFilter {
         public Optional<?> forward(String node) {
             return proxy.apply(node);
         }
+
+        @Override
+        public int status(RuntimeException failure) {
+            return failure instanceof WebApplicationException refusal
+                    ? refusal.getResponse().getStatus()
+                    : Request.Server.super.status(failure);
+        }
     }
 
     OperationFilter(
@@ -123,12 +131,14 @@ final class OperationFilter implements ContainerRequestFilter {
             throw absence;
         }
         request.setSecurityContext(new Guard.Identified(callers.identify(request)));
+        EarlyRefusals.begin(request);
         var node = Request.nodeOf(path).orElseThrow(() -> absence);
         if (!isAbortedByPlugin(request)) {
             var unknown = new Declaration(Map.of(), Optional.empty(), false, true);
             request.abortWith(
                     proxy.forward(request, node, form(request, unknown, RequestBody.parameters(request, unknown)))
                             .orElseThrow(() -> absence));
+            EarlyRefusals.end(request);
         }
     }
 
@@ -156,6 +166,7 @@ final class OperationFilter implements ContainerRequestFilter {
                     }
                     return proxy.forward(request, node, form(request, declaration, given));
                 });
+        EarlyRefusals.end(request);
         try {
             var result = routes.call(
                     target, new Request(new Client(caller, request), request.getMethod(), path, given), server);
@@ -184,6 +195,7 @@ final class OperationFilter implements ContainerRequestFilter {
             caller = callers.identify(request);
         }
         request.setSecurityContext(new Guard.Identified(caller));
+        EarlyRefusals.begin(request);
         return caller;
     }
 

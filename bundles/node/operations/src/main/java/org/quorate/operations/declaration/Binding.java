@@ -116,9 +116,9 @@ public final class Binding {
 
     /** Returns whether the operation changes nothing. */
     public boolean isReadOnly() {
+        var routes = method.getAnnotationsByType(Route.class);
         return method.isAnnotationPresent(ReadOnly.class)
-                || Stream.of(method.getAnnotationsByType(Route.class))
-                        .anyMatch(route -> route.value().startsWith("GET "));
+                || (routes.length > 0 && Stream.of(routes).allMatch(route -> route.value().startsWith("GET ")));
     }
 
     /** Returns whether the audit log may contain the value of a parameter. An undeclared one in a refused call could be a misspelled password. */
