@@ -1,5 +1,6 @@
 package org.quorate.operations;
 
+import org.osgi.service.component.annotations.Deactivate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class RouteDispatcher {
 
     private final Providers providers;
     private final AuditTrail audit;
+    private final Runnable unwatch;
     private volatile RouteTable table = new RouteTable(List.of(), List.of());
     private volatile Supplier<Set<String>> serverPaths = Set::of;
     private volatile Consumer<OpenApi> serverRoutes = _ -> {};
@@ -48,6 +50,13 @@ public final class RouteDispatcher {
     public RouteDispatcher(@Reference Providers providers, @Reference AuditTrail audit) {
         this.providers = providers;
         this.audit = audit;
+        // Otherwise the table keeps the classes of a removed plugin until the next request.
+        unwatch = providers.watch(() -> table = new RouteTable(List.of(), List.of()));
+    }
+
+    @Deactivate
+    void close() {
+        unwatch.run();
     }
 
     /** Sets the paths that the server handles itself, so that index routes list them. */
