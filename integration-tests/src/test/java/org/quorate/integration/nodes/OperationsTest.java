@@ -220,6 +220,13 @@ class OperationsTest {
     }
 
     @Test
+    void pveshDoesNotUploadAnEmptyBody() throws Exception {
+        assertThat(run("file put notes kept").exitCode()).isZero();
+        assertThat(run("pvesh set /cluster/files/content --path notes").output()).contains("needs a file as its body");
+        assertThat(run("file show notes").output()).isEqualTo("kept\n");
+    }
+
+    @Test
     void anIndexListsTheRoutesBelowIt() throws Exception {
         var paths = json("openapi").getJsonObject("paths").keySet();
         for (var parent : List.of("/cluster/", "/nodes/{node}/")) {

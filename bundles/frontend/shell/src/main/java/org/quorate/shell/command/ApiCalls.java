@@ -124,6 +124,12 @@ public final class ApiCalls {
             });
             return Map.of("https", "no operation has the route " + route + " (see 'pvesh ls')");
         }
+        if (target.get().route().binding().declaration().upload()) {
+            throw new OperationException(
+                    OperationException.Kind.INVALID,
+                    route + " needs a file as its body, which pvesh cannot send; use an HTTP client,"
+                            + " or a command such as 'quorate file put'");
+        }
         var server = new LocalServer("rest", Optional.of(user).filter(name -> !name.equals(UserConfig.ROOT)));
         return Map.of(
                 "status", OK, "body", Map.of("data", Optional.ofNullable(routes.call(target.get(), request, server))));
