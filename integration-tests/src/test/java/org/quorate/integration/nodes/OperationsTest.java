@@ -227,6 +227,14 @@ class OperationsTest {
     }
 
     @Test
+    void aRefusedBodyIsAuditedWithItsStatus() throws Exception {
+        assertThat(api.call("PUT", "access/acl", "path=%zz").statusCode()).isEqualTo(400);
+        Await.match("PUT access/acl: 400$", OperationsTest::lastChange);
+        assertThat(api.call("PUT", "cluster/files/content?path=form", "a=b").statusCode()).isEqualTo(415);
+        Await.match("PUT cluster/files/content: 415", OperationsTest::lastChange);
+    }
+
+    @Test
     void anIndexListsTheRoutesBelowIt() throws Exception {
         var paths = json("openapi").getJsonObject("paths").keySet();
         for (var parent : List.of("/cluster/", "/nodes/{node}/")) {
