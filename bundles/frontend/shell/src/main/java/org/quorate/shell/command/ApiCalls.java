@@ -127,7 +127,7 @@ public final class ApiCalls {
         if (target.get().route().binding().declaration().upload()) {
             throw new OperationException(
                     OperationException.Kind.INVALID,
-                    route + " needs a file as its body, which pvesh cannot send; use an HTTP client,"
+                    "this route needs a file as its body, which pvesh cannot send; use an HTTP client,"
                             + " or a command such as 'quorate file put'");
         }
         var server = new LocalServer("rest", Optional.of(user).filter(name -> !name.equals(UserConfig.ROOT)));
