@@ -222,7 +222,8 @@ class OperationsTest {
     @Test
     void pveshDoesNotUploadAnEmptyBody() throws Exception {
         assertThat(run("file put notes kept").exitCode()).isZero();
-        assertThat(run("pvesh set /cluster/files/content --path notes").output()).contains("needs a file as its body");
+        assertThat(run("pvesh set /cluster/files/content --path notes").output())
+                .contains("needs a file as its body");
         assertThat(run("file show notes").output()).isEqualTo("kept\n");
     }
 
@@ -230,7 +231,8 @@ class OperationsTest {
     void aRefusedBodyIsAuditedWithItsStatus() throws Exception {
         assertThat(api.call("PUT", "access/acl", "path=%zz").statusCode()).isEqualTo(400);
         Await.match("PUT access/acl: 400$", OperationsTest::lastChange);
-        assertThat(api.call("PUT", "cluster/files/content?path=form", "a=b").statusCode()).isEqualTo(415);
+        assertThat(api.call("PUT", "cluster/files/content?path=form", "a=b").statusCode())
+                .isEqualTo(415);
         Await.match("PUT cluster/files/content: 415", OperationsTest::lastChange);
     }
 

@@ -173,7 +173,8 @@ public final class CommandLine {
         return items.stream()
                 .map(item -> " " + item.prefix
                         + item.value
-                                .map(value -> recorded.test(item.name, value) ? value : item.prefix.isEmpty() ? "..." : "***")
+                                .map(value ->
+                                        recorded.test(item.name, value) ? value : item.prefix.isEmpty() ? "..." : "***")
                                 // If an operand was forgotten, password=VALUE may have taken its place.
                                 .map(value -> succeeded || !item.prefix.isEmpty()
                                         ? value

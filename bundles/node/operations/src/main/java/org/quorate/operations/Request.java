@@ -1,11 +1,11 @@
 package org.quorate.operations;
 
-import org.quorate.spi.operation.OperationException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationException;
 
 /**
  * A request to a route.

@@ -1,6 +1,5 @@
 package org.quorate.operations;
 
-import org.osgi.service.component.annotations.Deactivate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;

@@ -1,7 +1,7 @@
 package org.quorate.rest.request;
 
-import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.NameBinding;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;

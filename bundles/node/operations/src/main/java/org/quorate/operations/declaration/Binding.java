@@ -118,7 +118,8 @@ public final class Binding {
     public boolean isReadOnly() {
         var routes = method.getAnnotationsByType(Route.class);
         return method.isAnnotationPresent(ReadOnly.class)
-                || (routes.length > 0 && Stream.of(routes).allMatch(route -> route.value().startsWith("GET ")));
+                || (routes.length > 0
+                        && Stream.of(routes).allMatch(route -> route.value().startsWith("GET ")));
     }
 
     /** Returns whether the audit log may contain the value of a parameter. An undeclared one in a refused call could be a misspelled password. */

@@ -1,6 +1,5 @@
 package org.quorate.operations.declaration;
 
-import org.quorate.spi.operation.Secret;
 import java.io.InputStream;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
@@ -18,6 +17,7 @@ import org.quorate.access.Caller;
 import org.quorate.spi.operation.Name;
 import org.quorate.spi.operation.OpenParameters;
 import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
 import org.quorate.spi.rest.Field;
 
