@@ -15,6 +15,16 @@
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.inventory</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.access</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
       <artifactId>org.quorate.support</artifactId>
     </dependency>
     <dependency>

@@ -137,7 +137,7 @@ public final class CommandCatalog {
         return switch (name) {
             case "pvecm" -> PvecmProgram.group().model();
             case "pvesh" -> PveshProgram.group().model();
-            case "pveum" -> PveumProgram.group().model();
+            case "pveum" -> PveumProgram.group(catalog).model();
             default ->
                 CorosyncTool.NAMES.contains(name)
                         ? Commands.model(name, CorosyncToolHelp.completionSpec(name))

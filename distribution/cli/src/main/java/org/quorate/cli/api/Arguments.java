@@ -14,12 +14,15 @@ import org.quorate.launcher.StartException;
 
 /**
  * A command line with an open set of options: {@code --name value}, {@code --name=value}, {@code -name value} or a bare {@code --name}.
- * picocli cannot parse it, because only the node knows the parameters of a route.
+ * It is split without a syntax, because options may precede the command, and only the node knows the parameters of a route.
  */
 final class Arguments {
     private static final Pattern OPTION = Pattern.compile("--?([A-Za-z][\\w.-]*)(?:=(.*))?", Pattern.DOTALL);
     private static final Set<String> FLAGS =
             Set.of("help", "h", "verbose", "v", "noborder", "noheader", "quiet", "json");
+
+    /** Never accepted as arguments, which every user of the machine can see. */
+    static final Set<String> SECRETS = Set.of("password", "confirmation-password");
 
     private final String program;
     private final List<String> words = new ArrayList<>();
@@ -105,5 +108,18 @@ final class Arguments {
 
     StartException error(String problem) {
         return StartException.usage(program + ": " + problem);
+    }
+
+    void refuseVisibleSecrets() throws StartException {
+        for (var name : SECRETS) {
+            if (options.getOrDefault(name, Optional.empty()).isPresent()) {
+                throw error("other users can see arguments; give --" + name
+                        + " without a value, and type the password or pipe it to standard input");
+            }
+        }
+    }
+
+    StartException missingValue(String name) {
+        return error("--" + name + " needs a value; write --" + name + "=VALUE if the value starts with a dash");
     }
 }

@@ -1,10 +1,14 @@
 package org.quorate.cli.api;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.tree.Branch;
+import org.quorate.cli.tree.Subjects;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.declaration.CommandSyntax;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -16,6 +20,29 @@ final class Help {
             + " The exit code is 0 on success, 1 on failure, and 2 for invalid arguments.";
 
     private Help() {}
+
+    /** Returns the model of declared commands. */
+    static CommandGroup group(Branch branch, String summary) {
+        var commands = new LinkedHashMap<String, Object>();
+        for (var verb : branch.verbs()) {
+            var child = branch.child(verb);
+            commands.put(
+                    verb,
+                    child.variants().isEmpty()
+                            ? group(child, Subjects.summary(verb).orElseGet(child::summary))
+                            : declared(child.variants().getFirst().syntax()));
+        }
+        return new CommandGroup(String.join(" ", branch.words()), summary, COMMON, commands);
+    }
+
+    private static CommandSpec declared(CommandSyntax syntax) {
+        var spec = command(syntax.summary());
+        spec.usageMessage().description(syntax.description().lines().skip(1).toArray(String[]::new));
+        syntax.operands()
+                .forEach(operand -> addArgument(spec, operand.label(), operand.required(), operand.description()));
+        syntax.options().forEach(option -> addOption(spec, option.name(), option.label(), option.description()));
+        return withCommonOptions(spec);
+    }
 
     static CommandSpec command(String summary) {
         var spec = CommandSpec.create();

@@ -68,9 +68,7 @@ public final class PveshProgram {
         switch (command) {
             case "ls" -> list(session, arguments.words().size() == 1 ? List.of() : path(arguments));
             case "usage" -> usage(session, path(arguments));
-            default ->
-                session.output()
-                        .print(session.call(verb(arguments, command), path(arguments), Map.of()), List.of("id"));
+            default -> session.output().print(session.call(verb(arguments, command), path(arguments)), List.of("id"));
         }
     }
 

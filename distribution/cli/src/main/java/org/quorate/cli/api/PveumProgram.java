@@ -3,22 +3,27 @@ package org.quorate.cli.api;
 import static java.util.Map.entry;
 
 import jakarta.json.Json;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.cli.Distribution;
 import org.quorate.cli.options.CommandGroup;
+import org.quorate.cli.tree.Branch;
+import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.CommandLine;
+import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.spi.operation.OperationException;
 
-/** {@code pveum}: maps the commands of {@link PveumCommand#ALL} to requests. */
+/** {@code pveum}: runs the declared commands of that noun, and prints their results as {@code pvesh} does. */
 public final class PveumProgram {
     private static final String NAME = "pveum";
+    private static final String PASSWORD = "password";
 
     /** Other spellings that scripts use. */
     private static final Map<String, String> ALIASES = Map.ofEntries(
@@ -44,29 +49,124 @@ public final class PveumProgram {
             "realm list", List.of("realm"),
             "pool list", List.of("poolid"));
 
-    private PveumProgram() {}
+    /** Runs a command, as {@link NodeApi#run} does. */
+    interface Node {
+        JsonObject run(String command, List<String> arguments, String input) throws StartException;
+    }
+
+    private final Arguments arguments;
+    private final Output output;
+    private final Passwords passwords;
+
+    PveumProgram(Arguments arguments, PrintStream out, Passwords passwords) throws StartException {
+        this.arguments = arguments;
+        this.output = Output.of(arguments, out);
+        this.passwords = passwords;
+    }
 
     /** Returns the commands, for help, man pages and completion. */
-    public static CommandGroup group() {
-        return PveumHelp.group();
+    public static CommandGroup group(Catalog catalog) {
+        return Help.group(Branch.of(catalog, NAME), "Manage users, groups, roles, realms, pools and permissions.");
     }
 
     /** Runs the program and returns its exit code. */
     public static int run(List<String> line) throws StartException {
         var arguments = new Arguments(NAME, line);
-        if (!Help.printIfRequested(arguments, words(arguments), PveumProgram::group)) {
-            run(Session.open(NAME, arguments), System.err);
+        var catalog = Catalog.read(Distribution.directory());
+        if (!Help.printIfRequested(arguments, words(arguments), () -> group(catalog))) {
+            new PveumProgram(arguments, System.out, new Passwords.Interactive())
+                    .call(catalog, NodeApi.of(NAME, arguments)::run, System.err);
         }
         return 0;
+    }
+
+    void call(Catalog catalog, Node node, PrintStream err) throws StartException {
+        var rest = new ArrayList<>(words(arguments));
+        var syntax = takeCommand(Branch.of(catalog, NAME), rest);
+        var name = String.join(" ", syntax.words().subList(1, syntax.words().size()));
+        var line = new ArrayList<>(syntax.subcommand());
+        line.addAll(checkedLine(syntax, rest, "; see 'pveum help " + name + "'"));
+        var input = name.equals("passwd") || arguments.options().containsKey(PASSWORD) ? passwords.read(PASSWORD) : "";
+        var reply = node.run(syntax.shellName(), line, input);
+        reply.getJsonArray("warnings").forEach(warning -> err.println(NAME + ": " + TextTable.cell(warning)));
+        var result = reply.getOrDefault("data", JsonValue.NULL);
+        output.print(
+                name.endsWith(" permissions") && output.isText() ? privilegeRows(result) : result,
+                FIRST_COLUMNS.getOrDefault(name, List.of()));
+    }
+
+    /** Removes the words of a command from the start of the list. */
+    private CommandSyntax takeCommand(Branch branch, List<String> words) throws StartException {
+        if (!branch.variants().isEmpty()) {
+            return branch.variants().getFirst().syntax();
+        }
+        if (words.isEmpty() || !branch.verbs().contains(words.getFirst())) {
+            throw arguments.error((words.isEmpty() ? "a command is missing" : "unknown command " + words.getFirst())
+                    + "; valid commands are " + String.join(", ", branch.verbs()));
+        }
+        return takeCommand(branch.child(words.removeFirst()), words);
+    }
+
+    /** Returns the arguments for the node. Their syntax is checked here, so that a mistake is reported before a password is prompted for. */
+    private List<String> checkedLine(CommandSyntax syntax, List<String> given, String help) throws StartException {
+        if (given.size() > syntax.operands().size()) {
+            throw arguments.error("too many arguments" + help); // not quoted, because it may be a password
+        }
+        var operands = new ArrayList<>(given);
+        for (var omitted :
+                syntax.operands().subList(given.size(), syntax.operands().size())) {
+            if (omitted.required()) {
+                throw arguments.error(omitted.label() + " is missing" + help);
+            }
+            arguments.take(omitted.name()).ifPresent(operands::add);
+        }
+        for (int i = 0; i < operands.size(); i++) {
+            if (operands.get(i).matches("\\.{0,2}")) { // no route could address such a name
+                throw arguments.error(syntax.operands().get(i).label() + " is missing or invalid" + help);
+            }
+        }
+        var line = options(syntax);
+        line.add("--");
+        line.addAll(operands);
+        try {
+            var _ = new CommandLine(syntax, line);
+        } catch (OperationException e) {
+            throw arguments.error(e.errors().entrySet().stream()
+                            .map(error -> "--" + error.getKey() + " " + error.getValue())
+                            .findFirst()
+                            .orElse(e.getMessage())
+                    + help);
+        }
+        return line;
+    }
+
+    private List<String> options(CommandSyntax syntax) throws StartException {
+        arguments.expand(
+                syntax.options().stream().map(CommandSyntax.Argument::name).toList());
+        arguments.refuseVisibleSecrets();
+        if (syntax.options().isEmpty()) {
+            arguments.refuseOptions();
+        }
+        var line = new ArrayList<String>();
+        for (var option : arguments.options().entrySet()) {
+            var name = option.getKey();
+            if (option.getValue().isEmpty()
+                    && syntax.options().stream()
+                            .noneMatch(known -> known.isFlag() && known.name().equals(name))) {
+                throw arguments.missingValue(name);
+            }
+            line.add("--" + name + option.getValue().map(value -> "=" + value).orElse(""));
+        }
+        return line;
     }
 
     private static List<String> words(Arguments arguments) {
         var words = arguments.words();
         for (var alias : ALIASES.entrySet()) {
-            var start = PveumCommand.split(alias.getKey());
+            var start = List.of(alias.getKey().split(" ", -1));
             if (startsWith(words, start)) {
                 return Stream.concat(
-                                PveumCommand.split(alias.getValue()).stream(),
+                                Stream.of(alias.getValue().split(" ", -1)),
                                 words.stream().skip(start.size()))
                         .toList();
             }
@@ -76,105 +176,6 @@ public final class PveumProgram {
 
     private static boolean startsWith(List<String> words, List<String> start) {
         return words.size() >= start.size() && words.subList(0, start.size()).equals(start);
-    }
-
-    static void run(Session session, PrintStream err) throws StartException {
-        var arguments = session.arguments();
-        var words = words(arguments);
-        var command = PveumCommand.ALL.stream()
-                .filter(candidate -> startsWith(words, candidate.words()))
-                .findFirst()
-                .orElseThrow(() -> unknown(arguments, words));
-        arguments.expand(command.options());
-        var values = bind(arguments, command, words.subList(command.words().size(), words.size()));
-        var path = new ArrayList<String>();
-        for (var segment : Routes.split(command.path())) {
-            Optional.ofNullable(
-                            Routes.isVariable(segment)
-                                    ? values.remove(segment.substring(1, segment.length() - 1))
-                                    : segment)
-                    .ifPresent(path::add);
-        }
-        switch (command.name()) {
-            case "acl delete" -> values.put("delete", "1");
-            case "user token permissions" ->
-                values.put("userid", values.get("userid") + "!" + values.remove("tokenid"));
-            case "passwd" -> {
-                arguments.refuseOptions();
-                values.put("password", session.passwords().read("password"));
-            }
-            default -> {}
-        }
-        List<String> warnings = switch (command.name()) {
-            case "acl modify" -> AclWarnings.ofGrant(session, values.getOrDefault("path", ""));
-            case "acl delete" -> AclWarnings.ofRevocation(session, values.getOrDefault("path", ""));
-            default -> List.of();
-        };
-        var result = command.name().equals("user tfa delete")
-                ? deleteFactors(session, path)
-                : session.call(command.verb(), path, values);
-        warnings.forEach(warning -> err.println(NAME + ": warning: " + warning));
-        if (command.name().endsWith(" permissions") && session.output().isText()) {
-            result = privilegeRows(result);
-        }
-        session.output().print(result, FIRST_COLUMNS.getOrDefault(command.name(), List.of()));
-    }
-
-    /** Names the commands that can follow the longest valid start of the words. */
-    private static StartException unknown(Arguments arguments, List<String> words) {
-        for (int length = words.size(); ; length--) {
-            var start = words.subList(0, length);
-            var next = PveumCommand.ALL.stream()
-                    .filter(command -> startsWith(command.words(), start))
-                    .map(command -> command.words().get(start.size()))
-                    .distinct()
-                    .toList();
-            if (!next.isEmpty()) {
-                return arguments.error(
-                        (length < words.size() ? "unknown command " + words.get(length) : "a command is missing")
-                                + "; valid commands are " + String.join(", ", next));
-            }
-        }
-    }
-
-    private static Map<String, String> bind(Arguments arguments, PveumCommand command, List<String> given)
-            throws StartException {
-        var names = command.arguments();
-        var help = "; see 'pveum help " + command.name() + "'";
-        if (given.size() > names.size()) {
-            throw arguments.error("too many arguments" + help); // not quoted, because it may be a password
-        }
-        var values = new LinkedHashMap<String, String>();
-        for (int i = 0; i < names.size(); i++) {
-            var name = names.get(i).replace("?", "");
-            if (i >= given.size() && !name.equals(names.get(i))) {
-                continue;
-            }
-            // As a path segment, an empty name or dots would address another object.
-            if (i >= given.size() || given.get(i).matches("\\.{0,2}")) {
-                throw arguments.error(name.toUpperCase(Locale.ROOT) + " is missing or invalid" + help);
-            }
-            values.put(name, given.get(i));
-        }
-        return values;
-    }
-
-    private static JsonValue deleteFactors(Session session, List<String> user) throws StartException {
-        var only = session.arguments().take("id");
-        session.arguments().refuseOptions();
-        var ids = only.isPresent()
-                ? List.of(only.get())
-                : session.api().call(Verb.GET, user, Map.of()).asJsonArray().stream()
-                        .map(factor -> factor.asJsonObject().getString("id"))
-                        .toList();
-        for (var id : ids) {
-            session.api()
-                    .call(
-                            Verb.DELETE,
-                            Stream.concat(user.stream(), Stream.of(id)).toList(),
-                            Map.of());
-        }
-        return JsonValue.NULL;
     }
 
     private static JsonValue privilegeRows(JsonValue permissions) {

@@ -13,10 +13,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.access.operation.AclOperations;
+import org.quorate.access.operation.FactorOperations;
+import org.quorate.access.operation.PermissionOperations;
+import org.quorate.access.operation.TokenOperations;
+import org.quorate.access.operation.UserOperations;
+import org.quorate.cli.tree.Catalog;
+import org.quorate.inventory.command.PoolOperations;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.declaration.Declarations;
 
 class ApiProgramsTest {
     private static final String DOCUMENT = """
@@ -27,6 +36,17 @@ class ApiProgramsTest {
                   {"properties": {"userid": {"type": "string"}, "comment": {"type": "string"}}, "required": ["userid"]}}}}}},
               "/access/users/{userid}": {"get": {}, "put": {}, "delete": {}}}}
             """;
+
+    private static final Catalog CATALOG = Catalog.of(Stream.of(
+                    UserOperations.class,
+                    TokenOperations.class,
+                    FactorOperations.class,
+                    PermissionOperations.class,
+                    AclOperations.class,
+                    PoolOperations.class)
+            .flatMap(type -> Declarations.of(type).commands().stream())
+            .map(command -> new Catalog.Entry(command.syntax(), "", ""))
+            .toList());
 
     private final List<String> requests = new ArrayList<>();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -42,18 +62,24 @@ class ApiProgramsTest {
         }
     }
 
+    private JsonObject command(String name, List<String> arguments, String input) {
+        requests.add(name + " " + String.join(" ", arguments) + (input.isEmpty() ? "" : " < " + input));
+        try (var reader =
+                Json.createReader(new StringReader("{\"warnings\":[\"warning: no effect\"],\"data\":" + data + "}"))) {
+            return reader.readObject();
+        }
+    }
+
     private String run(String line) throws StartException {
         var words = List.of(line.split(" "));
         var out = new ByteArrayOutputStream();
-        var session = Session.of(
-                this::send,
-                new Arguments(words.getFirst(), words.subList(1, words.size())),
-                new PrintStream(out, true, UTF_8),
-                _ -> "typed");
+        var arguments = new Arguments(words.getFirst(), words.subList(1, words.size()));
+        var printer = new PrintStream(out, true, UTF_8);
         if (words.getFirst().equals("pvesh")) {
-            PveshProgram.run(session);
+            PveshProgram.run(Session.of(this::send, arguments, printer, _ -> "typed"));
         } else {
-            PveumProgram.run(session, new PrintStream(err, true, UTF_8));
+            new PveumProgram(arguments, printer, _ -> "typed")
+                    .call(CATALOG, this::command, new PrintStream(err, true, UTF_8));
         }
         return out.toString(UTF_8);
     }
@@ -62,14 +88,15 @@ class ApiProgramsTest {
     @CsvSource(delimiter = '|', textBlock = """
             pvesh get /api2/json//access/users/ --full | GET access/users {full=1}
             pvesh --quiet set cluster/options -a -1 --b=-x --c=d=e | PUT cluster/options {a=-1, b=-x, c=d=e}
-            pveum user add a@b@pve --password --group g | POST access/users {groups=g, password=typed, userid=a@b@pve}
-            pveum aclmod / -user a@pve -role R | PUT access/acl {path=/, roles=R, users=a@pve}
-            pveum passwd a@pve | PUT access/password {password=typed, userid=a@pve}
-            pveum pool delete a/b | DELETE pools {poolid=a/b}
-            pveum user token remove a@pve t | DELETE access/users/a@pve/token/t {}
-            pveum user token permissions a@pve t | GET access/permissions {userid=a@pve!t}
-            pveum user tfa list | GET access/tfa {}
-            pveum user tfa delete a@pve --id x | DELETE access/tfa/a@pve/x {}
+            pveum user add a@b@pve --password --group g | pveum:user add --password --groups=g -- a@b@pve < typed
+            pveum aclmod / -user a@pve -role R | pveum:acl modify --users=a@pve --roles=R -- /
+            pveum passwd a@pve | pveum:passwd -- a@pve < typed
+            pveum pool delete a/b | pveum:pool delete -- a/b
+            pveum user token remove a@pve t | pveum:user token delete -- a@pve t
+            pveum user token permissions a@pve t | pveum:user token permissions -- a@pve t
+            pveum user permissions --userid a@pve | pveum:user permissions -- a@pve
+            pveum user tfa list | pveum:user tfa list --
+            pveum user tfa delete a@pve --id x | pveum:user tfa delete --id=x -- a@pve
             """)
     void aCommandSendsItsRequest(String line, String request) throws StartException {
         run(line);
@@ -88,25 +115,15 @@ class ApiProgramsTest {
             pveum user add a@pve --pass secret | give --password without a value
             pveum passwd a@pve secret | too many arguments
             pveum user token delete a@pve .. | TOKENID is missing or invalid
-            pveum user token | valid commands are list, add
+            pveum user token | valid commands are add, delete, list
             pveum user create x | unknown command create
-            pveum acl delete / --delete 0 | set by the command itself
+            pveum acl delete / --delete 0 | unknown option --delete
+            pveum user list --json --output-format yaml | --json contradicts
             pveum user tfa delete a@pve --ids x | unknown option --ids
             """)
     void aMistakeSendsNothing(String line, String message) {
         assertThatThrownBy(() -> run(line)).isInstanceOf(StartException.class).hasMessageContaining(message);
         assertThat(requests).isEmpty();
-    }
-
-    @Test
-    void withoutAnIdAllFactorsAreDeleted() throws StartException {
-        data = "[{\"id\":\"a\"},{\"id\":\"recovery\"}]";
-        run("pveum user tfa delete a@pve");
-        assertThat(requests)
-                .containsExactly(
-                        "GET access/tfa/a@pve {}",
-                        "DELETE access/tfa/a@pve/a {}",
-                        "DELETE access/tfa/a@pve/recovery {}");
     }
 
     @Test
@@ -122,6 +139,7 @@ class ApiProgramsTest {
                 └────────┴─────────┴────────┘
                 """);
         assertThat(run("pveum user list --noborder --noheader 1")).isEqualTo("a@pve x\\ny\nno         [\"1\"]\n");
+        assertThat(run("pveum --json user list")).isEqualTo(data + "\n");
         assertThat(run("pveum user list --output-format json")).isEqualTo(data + "\n");
         assertThat(run("pveum user list --output-format json-pretty")).startsWith("[\n    {\n");
         assertThat(run("pveum user list --output-format yaml")).isEqualTo("""
@@ -157,26 +175,9 @@ class ApiProgramsTest {
     }
 
     @Test
-    void aRevocationReadsTheAclFirst() throws StartException {
-        run("pveum acl delete /vms --roles R --groups g");
-        assertThat(requests)
-                .containsExactly("GET access/acl {}", "PUT access/acl {delete=1, groups=g, path=/vms, roles=R}");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            modify /vm/100 --roles R --users a@pve | path /vm/100 matches nothing built in; did you mean vms?
-            modify /vms/100/ --roles R --users a@pve |
-            modify /backup --roles R --users a@pve |
-            modify /vms --roles R | nothing was changed; give --users, --groups or --tokens
-            delete /storage --roles R --groups g | group g has no ACL entry with role R on /storage, so it was not revoked; see 'pveum acl list'
-            delete /vms --roles R,S --groups g | group g has no ACL entry with role S on /vms, so it was not revoked; see 'pveum acl list'
-            delete //vms/ --role R --group g |
-            """)
-    void anAclChangeWithoutEffectSucceedsWithAWarning(String line, String warning) throws StartException {
-        data = "[{\"path\":\"/vms\",\"type\":\"group\",\"ugid\":\"g\",\"roleid\":\"R\"}]";
-        run("pveum acl " + line);
-        assertThat(requests.getLast()).startsWith("PUT access/acl");
-        assertThat(err.toString(UTF_8)).isEqualTo(warning == null ? "" : "pveum: warning: " + warning + "\n");
+    void theWarningsOfTheNodeGoToStandardError() throws StartException {
+        data = "null";
+        assertThat(run("pveum acl modify /vms --roles R")).isEmpty();
+        assertThat(err.toString(UTF_8)).isEqualTo("pveum: warning: no effect\n");
     }
 }

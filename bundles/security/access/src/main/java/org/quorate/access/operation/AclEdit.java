@@ -26,7 +26,7 @@ record AclEdit(
         @Field("comma-separated API tokens, as USER!NAME") @Default("")
         NameList tokens,
 
-        @Field("also apply to the paths below") @Default("1")
+        @Field("also apply to the paths below; 0 limits the entry to the path itself") @Default("1")
         boolean propagate) {
 
     private List<String> subjects() {

@@ -8,7 +8,8 @@ import org.quorate.spi.rest.Field;
 
 /** The parameters for the attributes of a user. */
 record UserFields(
-        @Field("allow the user to log in") Optional<Boolean> enable,
+        @Field("allow the user to log in; 0 disables the account")
+        Optional<Boolean> enable,
 
         @Field(value = "expiry time in seconds since 1970; 0 means never", most = Long.MAX_VALUE)
         Optional<Long> expire,

@@ -212,7 +212,7 @@ public final class UserOperations implements OperationProvider {
     }
 
     @Operation(
-            "Set the password of a user.\nThe user is the caller, or one whom the caller may delete. An API token cannot set passwords.")
+            "Set the password of a user.\nA command reads it from the terminal or standard input. The user is the caller, or one whom the caller may delete. An API token cannot set passwords.")
     @Route("PUT /access/password")
     @Command(value = "user|pveum passwd {userid}", prompted = "password", fixed = CONFIRMATION)
     @Allowed(Allowed.USERS)
