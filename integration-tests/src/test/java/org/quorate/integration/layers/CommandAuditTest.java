@@ -29,7 +29,7 @@ class CommandAuditTest {
             ha:members node:state
             pvecm:apiver pvecm:mtunnel pvecm:netcheck
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
-            bundle:diag complete:__bundle complete:__node complete:__service log:tail
+            bundle:diag complete:__bundle complete:__node log:tail
             settings:__key settings:__pid settings:__value settings:list settings:show
             sbd:list sbd:status
             ring:links ring:status shell:exit shell:help shell:json

@@ -23,11 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.access.Accounts;
 import org.quorate.access.UserConfig;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
-import org.quorate.tree.ClusterTree;
 import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -402,18 +400,20 @@ class LayeringTest {
                         "panel",
                         "tasks",
                         "provisioning",
-                        "pve")
+                        "pve.edit")
                 .map(name -> "org.quorate." + name + "..")
                 .toArray(String[]::new);
-        check(frontEnds
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(features).or(type(Accounts.class))));
-        check(frontEnds
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "it changes a file; declare an operation in the file's feature",
-                        access -> access.getTargetOwner().isEquivalentTo(ClusterTree.class)
-                                && access.getName().matches("update|put"))));
+        check(frontEnds.should().dependOnClassesThat(resideInAnyPackage(features)));
+        check(
+                frontEnds
+                        .should()
+                        .accessTargetWhere(
+                                DescribedPredicate.describe(
+                                        "it changes a file; declare an operation in the file's feature",
+                                        access -> access.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        "org\\.quorate\\.(tree\\.ClusterTree\\.(update|put)|access\\.Accounts\\.change)\\(.*"))));
     }
 
     @Test

@@ -12,13 +12,12 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.KnownNodes;
-import org.quorate.ha.HighAvailability;
 
-/** Completes the parameters named {@code node}, {@code service} and {@code bundle} of any command. Each method gets the preceding arguments. */
+/** Completes the parameters named {@code node} and {@code bundle} of any command. Each method gets the preceding arguments. */
 @Component(service = ArgumentValues.class)
 @GogoCommand(
         scope = "complete",
-        function = {"__node", "__service", "__bundle"})
+        function = {"__node", "__bundle"})
 public final class ArgumentValues {
     private final BundleContext context;
 
@@ -27,12 +26,6 @@ public final class ArgumentValues {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable KnownNodes nodes;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability ha;
 
     /** Called by the component runtime. */
     @Activate
@@ -46,12 +39,6 @@ public final class ArgumentValues {
         return current == null
                 ? List.of()
                 : current.members().nodes().stream().map(node -> node.name()).toList();
-    }
-
-    /** Returns the IDs of the HA services. */
-    public List<String> __service(String[] before) {
-        var current = ha;
-        return current == null ? List.of() : List.copyOf(current.configuration().keySet());
     }
 
     /** Returns the symbolic names. */

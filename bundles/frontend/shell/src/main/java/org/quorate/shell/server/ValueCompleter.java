@@ -49,18 +49,22 @@ record ValueCompleter(CommandSession session, CommandSyntax syntax, Argument arg
         }
         var kind = kind();
         if (LISTED_SCOPES.contains(scope) && List.of("name", scope).contains(kind)) {
-            try (var reader = jakarta.json.Json.createReader(new StringReader(Json.of(result(scope + ":list"))))) {
-                return reader.readValue() instanceof JsonArray rows
-                        ? rows.getValuesAs((JsonObject row) -> row.getString("name", ""))
-                        : List.of();
-            }
+            return listed(scope + ":list", "name");
         }
         for (var owner : List.of(scope, "complete")) {
             if (session.get(owner + ":__" + kind) instanceof GuardedCommand source) {
                 return source.candidates(session, before);
             }
         }
-        return List.of();
+        return kind.equals("service") ? listed("ha:list", "sid") : List.of();
+    }
+
+    private List<String> listed(String command, String field) {
+        try (var reader = jakarta.json.Json.createReader(new StringReader(Json.of(result(command))))) {
+            return reader.readValue() instanceof JsonArray rows
+                    ? rows.getValuesAs((JsonObject row) -> row.getString(field, ""))
+                    : List.of();
+        }
     }
 
     private String kind() {
