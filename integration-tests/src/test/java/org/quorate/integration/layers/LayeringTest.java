@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.UserConfig;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.ha.config.Scheduling;
 import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -275,6 +276,7 @@ class LayeringTest {
                                 "org.osgi.annotation..")
                         .or(type(TreeException.class))
                         .or(type(TreeError.class))
+                        .or(type(Scheduling.class))
                         .or(type(ClusterConfig.class))
                         .or(type(ConfigurationException.class))));
         check(noClasses()

@@ -18,6 +18,7 @@ import org.quorate.ha.manager.Measurements;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.simulator.ha.Guest;
 
 /** Reads the current state of a cluster from its mounted file system, or from a copy. Errors in the HA files are part of that state. */
 record ClusterReader(ScenarioFiles files) {

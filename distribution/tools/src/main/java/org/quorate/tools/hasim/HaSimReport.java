@@ -10,6 +10,9 @@ import org.quorate.ha.config.HaConfig;
 import org.quorate.ha.config.HaProblem;
 import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Loads;
+import org.quorate.simulator.ha.Guest;
+import org.quorate.simulator.ha.IdealWorld;
+import org.quorate.simulator.ha.Machine;
 import org.quorate.tools.JsonOutput;
 
 /**
@@ -20,48 +23,47 @@ import org.quorate.tools.JsonOutput;
  * @param warnings what limits the result, and the problems in the configuration
  */
 record HaSimReport(
-        List<Clock.Entry> timeline,
-        SortedMap<String, Assignment> services,
-        List<List<String>> nodes,
-        List<String> warnings) {
-    static HaSimReport of(Cluster cluster, boolean settled) {
-        var files = cluster.files;
-        var config = new HaConfig(cluster.texts());
-        var services = new TreeMap<>(cluster.store().plan().services());
+        List<Event> timeline, SortedMap<String, Assignment> services, List<List<String>> nodes, List<String> warnings) {
+    /** A line of the timeline. */
+    record Event(long second, String source, String text) {}
+
+    static HaSimReport of(Simulation simulation, boolean settled) {
+        var world = simulation.world;
+        var config = new HaConfig(simulation.texts());
+        var services = new TreeMap<>(world.store().plan().services());
         services.keySet().retainAll(config.resources().keySet());
         services.values().removeIf(assignment -> assignment.state() == ServiceState.IGNORED);
         var warnings = new ArrayList<String>();
         config.problems().stream().map(HaProblem::toString).forEach(warnings::add);
-        files.datacenter.problems().forEach(problem -> warnings.add(problem.toString()));
-        if (cluster.quorateProcess().isEmpty()) {
+        simulation.datacenter.problems().forEach(problem -> warnings.add(problem.toString()));
+        if (world.quorateProcess().isEmpty()) {
             warnings.add("the cluster has no quorum at the end; the states are the master's last view");
         }
         if (!settled) {
             warnings.add("the services were still changing when the simulation ended");
         }
-        var loads = cluster.loads();
+        var loads = world.loads();
         var nodes = new ArrayList<List<String>>();
-        cluster.machines.values().forEach(machine -> nodes.add(node(cluster, machine, loads)));
-        return new HaSimReport(cluster.clock.timeline(), services, nodes, warnings);
+        world.machines.forEach(machine -> nodes.add(node(world, machine, loads)));
+        return new HaSimReport(simulation.timeline, services, nodes, warnings);
     }
 
-    private static List<String> node(Cluster cluster, Machine machine, Loads loads) {
+    private static List<String> node(IdealWorld world, Machine machine, Loads loads) {
         if (!machine.isOn()) {
             return List.of(machine.name, "off");
         }
-        var running = cluster.guests.values().stream()
-                .filter(guest -> guest.runsOn.contains(machine.name))
+        var running = world.guests.values().stream()
+                .filter(guest -> machine.runs(guest.id))
                 .toList();
         double reserved = running.stream()
                 .filter(guest -> Guest.isGuest(guest.id))
                 .mapToDouble(guest -> guest.size.memory())
                 .sum();
-        var load = loads.nodes()
-                .getOrDefault(machine.name, new Loads.Node(machine.hardware.capacity(), Loads.Amount.ZERO));
-        var online = cluster.store().plan().maintenance().contains(machine.name) ? "maintenance" : "online";
+        var load = loads.nodes().getOrDefault(machine.name, machine.idle);
+        var online = world.store().plan().maintenance().contains(machine.name) ? "maintenance" : "online";
         return List.of(
                 machine.name,
-                cluster.isQuorate(machine.name) ? online : "no quorum",
+                world.isQuorate(machine) ? online : "no quorum",
                 Integer.toString(running.size()),
                 percent(load.used().cpu(), load.capacity().cpu()),
                 percent(load.used().memory(), load.capacity().memory()),

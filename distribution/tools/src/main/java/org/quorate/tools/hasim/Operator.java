@@ -14,9 +14,12 @@ import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.HaEdit;
 import org.quorate.ha.control.Controller;
+import org.quorate.ha.control.Departure;
 import org.quorate.ha.manager.Loads.Amount;
 import org.quorate.ha.manager.Request;
-import org.quorate.simulator.ha.model.SimulatedStore;
+import org.quorate.simulator.ha.Guest;
+import org.quorate.simulator.ha.IdealWorld;
+import org.quorate.simulator.ha.Machine;
 
 /** Executes commands. A request waits until the master has seen the other commands of its step and the earlier requests. */
 final class Operator {
@@ -25,8 +28,10 @@ final class Operator {
     /** The time that a master needs after a boot to read its files and probe the services. */
     private static final long REQUEST_DELAY_SECONDS = 10;
 
-    private final Cluster cluster;
-    private final Clock clock;
+    private static final long BOOT_MILLIS = 5000;
+
+    private final Simulation simulation;
+    private final IdealWorld world;
     private final Queue<Pending> pending = new ArrayDeque<>();
     private long delayedUntil;
 
@@ -40,9 +45,9 @@ final class Operator {
 
     private record Pending(String text, long second, Action action) {}
 
-    Operator(Cluster cluster) {
-        this.cluster = cluster;
-        this.clock = cluster.clock;
+    Operator(Simulation simulation) {
+        this.simulation = simulation;
+        this.world = simulation.world;
     }
 
     /** Returns the second before which no step may be given. */
@@ -51,22 +56,22 @@ final class Operator {
     }
 
     void execute(Command command) {
-        clock.note(SOURCE, command.toString());
+        simulation.note(SOURCE, command.toString());
         switch (command.word(0)) {
-            case "delay" -> delayedUntil = Math.max(delayedUntil, clock.now()) + Long.parseLong(command.word(1));
+            case "delay" -> delayedUntil = Math.max(delayedUntil, world.second()) + Long.parseLong(command.word(1));
             case "skip-round" -> skip(command);
-            case "service" -> service(command, cluster.guests.get(command.word(1)) == null);
-            case "crm" -> crm(command, cluster.machine(command.word(1)));
-            default -> machine(command, cluster.machine(command.word(1)));
+            case "service" -> service(command);
+            case "crm" -> crm(command, world.machine(command.word(1)));
+            default -> machine(command, world.machine(command.word(1)));
         }
     }
 
     private void skip(Command command) {
-        long until = clock.now() + Long.parseLong(command.optional(2).orElse("1")) * NodeProcess.ROUND.toSeconds();
+        long until = world.second() + Long.parseLong(command.optional(2).orElse("1")) * IdealWorld.ROUND.toSeconds();
         if (command.word(1).equals("crm")) {
-            cluster.mastersIdleUntil = until;
+            world.mastersIdleUntil = until;
         } else {
-            cluster.workersIdleUntil = until;
+            world.workersIdleUntil = until;
         }
     }
 
@@ -76,14 +81,15 @@ final class Operator {
             case "power" -> {
                 if (on) {
                     machine.powerOn();
+                    machine.connected = true;
                 } else {
                     machine.powerOff("is off");
                 }
             }
             case "network" -> machine.connected = on;
-            case "shutdown" -> machine.shutDown(false);
-            case "reboot" -> machine.shutDown(true);
-            case "restart-lrm" -> machine.restart();
+            case "shutdown" -> shutDown(machine, false);
+            case "reboot" -> shutDown(machine, true);
+            case "restart-lrm" -> exit(machine, Optional.empty(), () -> machine.startProcessAfter(BOOT_MILLIS));
             case "cfs" -> {
                 boolean fails = command.word(3).equals("fail");
                 if (command.word(2).equals("rw")) {
@@ -92,8 +98,34 @@ final class Operator {
                     machine.updatesFail = fails;
                 }
             }
-            case "pve-manager-version" -> clock.note(SOURCE, "no effect: groups are applied without a conversion");
+            case "pve-manager-version" -> simulation.note(SOURCE, "no effect: groups are applied without a conversion");
             default -> throw new IllegalArgumentException(command.toString());
+        }
+    }
+
+    private void shutDown(Machine machine, boolean reboot) {
+        int boot = machine.boot();
+        exit(machine, Optional.of(Departure.of(simulation.datacenter.shutdownPolicy(), reboot)), () -> {
+            machine.powerOff("has shut down");
+            if (reboot) {
+                world.after(BOOT_MILLIS, () -> {
+                    if (machine.boot() == boot) {
+                        simulation.note(machine.name, "boots");
+                        machine.powerOn();
+                    }
+                });
+            }
+        });
+    }
+
+    private void exit(Machine machine, Optional<Departure> departure, Runnable next) {
+        var process = machine.process().orElse(null);
+        if (process == null) {
+            simulation.note(machine.name, "is not running; the command has no effect");
+        } else if (process.isLeaving()) {
+            simulation.note(machine.name, "is already exiting; the command has no effect");
+        } else {
+            process.exit(departure, next);
         }
     }
 
@@ -102,7 +134,7 @@ final class Operator {
             case "start", "stop" -> machine.mayBeMaster = command.word(2).equals("start");
             case "enable-node-maintenance" ->
                 later(command.toString(), controller -> {
-                    if (!cluster.isQuorate(machine.name)) {
+                    if (!world.isQuorate(machine)) {
                         throw new HaRefusedException(machine.name + " is offline");
                     }
                     submit(controller, new Request.Maintenance(machine.name, true));
@@ -116,7 +148,7 @@ final class Operator {
         }
     }
 
-    private void service(Command command, boolean missing) {
+    private void service(Command command) {
         var id = command.word(1);
         switch (command.word(2)) {
             case "started", "enabled", "stopped", "disabled", "ignored" ->
@@ -129,10 +161,11 @@ final class Operator {
                 ask(new Request.Stop(id, Long.parseLong(command.word(3))));
             }
             default -> {
-                if (missing) {
-                    clock.note(SOURCE, "refused: the guest " + id + " does not exist");
+                var guest = world.guests.get(id);
+                if (guest == null) {
+                    simulation.note(SOURCE, "refused: the guest " + id + " does not exist");
                 } else {
-                    guest(command, cluster.guest(id));
+                    guest(command, guest);
                 }
             }
         }
@@ -141,11 +174,10 @@ final class Operator {
     private void guest(Command command, Guest guest) {
         switch (command.word(2)) {
             case "add" -> {
-                guest.place(command.word(3));
-                if (command.optional(5).orElse("0").equals("1")
-                        && cluster.machine(guest.node).isOn()) {
-                    guest.runsOn.add(guest.node);
-                }
+                world.place(
+                        guest.id,
+                        world.machine(command.word(3)),
+                        command.optional(5).orElse("0").equals("1"));
                 edit(file -> file.create(
                         guest.id, Map.of("state", command.optional(4).orElse("started"))));
             }
@@ -154,7 +186,7 @@ final class Operator {
             case "set-static-stats" -> guest.size = changed(guest.size, command, "maxcpu", "maxmem");
             case "set-dynamic-stats" -> guest.used = changed(guest.used, command, "cpu", "mem");
             case "manual-migrate" ->
-                later(command.toString(), controller -> migrate(controller, guest, command.word(3)));
+                later(command.toString(), controller -> migrate(controller, guest, world.machine(command.word(3))));
             default -> throw new IllegalArgumentException(command.toString());
         }
     }
@@ -165,29 +197,28 @@ final class Operator {
                 command.number(memory).map(mib -> mib * Scenario.MIB).orElse(last.memory()));
     }
 
-    private void migrate(Controller controller, Guest guest, String target) throws HaRefusedException {
+    private void migrate(Controller controller, Guest guest, Machine target) throws HaRefusedException {
         boolean managed = controller.status().services().stream()
                 .anyMatch(service -> service.id().equals(guest.id)
                         && service.state() != ServiceState.IGNORED
                         && service.requested() != RequestedState.IGNORED);
-        if (managed && !cluster.store().plan().isDisarmed()) {
+        if (managed && !world.store().plan().isDisarmed()) {
             throw new HaRefusedException("HA manages " + guest.id + "; set it to ignored, or disarm HA");
         }
-        if (!cluster.isQuorate(target)) {
+        if (!world.isQuorate(target)) {
             throw new HaRefusedException(target + " is offline");
         }
-        guest.place(target);
+        world.place(guest.id, target, false);
     }
 
     private void edit(Edit change) {
-        var files = cluster.files;
-        var texts = cluster.texts();
+        var texts = simulation.texts();
         try {
             var next =
                     change.apply(new HaEdit(HaFile.RESOURCES, texts.resources().getBytes(UTF_8), texts));
-            files.put(SimulatedStore.RESOURCES, new String(next, UTF_8));
+            world.write(HaFile.RESOURCES, new String(next, UTF_8));
         } catch (HaRefusedException e) {
-            clock.note(SOURCE, "refused: " + e.getMessage());
+            simulation.note(SOURCE, "refused: " + e.getMessage());
         }
     }
 
@@ -196,32 +227,32 @@ final class Operator {
     }
 
     private void later(String text, Action action) {
-        pending.add(new Pending(text, clock.now() + REQUEST_DELAY_SECONDS, action));
+        pending.add(new Pending(text, world.second() + REQUEST_DELAY_SECONDS, action));
     }
 
     private void submit(Controller controller, Request request) throws HaRefusedException {
         controller.check(request);
-        cluster.files.put(SimulatedStore.REQUESTS + "/" + cluster.files.version, request);
+        world.ask(request);
     }
 
     /** Submits the next request that is due, if a master can take it. Returns whether it did. */
     boolean proceed() {
         var next = pending.peek();
-        var process = cluster.quorateProcess().orElse(null);
-        if (next == null || next.second() > clock.now() || process == null || !cluster.mayPlan()) {
+        var process = world.quorateProcess().orElse(null);
+        if (next == null || next.second() > world.second() || process == null || !world.mayPlan()) {
             return false;
         }
         pending.remove();
         try {
             next.action().run(process.controller);
         } catch (HaRefusedException e) {
-            clock.note(SOURCE, "refused '" + next.text() + "': " + e.getMessage());
+            simulation.note(SOURCE, "refused '" + next.text() + "': " + e.getMessage());
         }
         return true;
     }
 
     /** Notes the requests that no master has taken. */
     void finish() {
-        pending.forEach(lost -> clock.note(SOURCE, "not executed, because there is no master: " + lost.text()));
+        pending.forEach(lost -> simulation.note(SOURCE, "not executed, because there is no master: " + lost.text()));
     }
 }

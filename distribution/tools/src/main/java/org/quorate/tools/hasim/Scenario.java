@@ -4,9 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.quorate.ha.ServiceState;
+import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Loads;
 import org.quorate.ha.manager.Loads.Amount;
+import org.quorate.ha.manager.Order;
+import org.quorate.ha.manager.Plan;
+import org.quorate.simulator.ha.Guest;
 
 /**
  * A cluster at the start of a simulation.
@@ -43,4 +48,19 @@ record Scenario(
      * @param home the node to which it returns after maintenance; empty if there is none
      */
     record Saved(ServiceState state, String node, String target, String home) {}
+
+    /** Keeps the settled states. The manager derives the others again, and takes the target of a move as a request. */
+    Plan savedPlan() {
+        var services = new TreeMap<String, Assignment>();
+        records.forEach((id, saved) -> {
+            var state = switch (saved.state()) {
+                case STOPPED, ERROR, IGNORED -> saved.state();
+                default -> ServiceState.REQUEST_START;
+            };
+            var order = Guest.isGuest(id) ? new Order(Order.Kind.STAY, 0, saved.node(), "", false, 0, -1) : Order.NONE;
+            var node = saved.target().isEmpty() ? saved.node() : saved.target();
+            services.put(id, new Assignment(state, node, saved.home(), Set.of(), 0, "", order));
+        });
+        return new Plan(services, maintenance);
+    }
 }

@@ -13,7 +13,7 @@ final class BlockedCalls {
     private static final long MAX_DELAY_MILLIS = 100;
     private static final long NOT_YET = Long.MAX_VALUE;
 
-    private final HaWorld world;
+    private final RingWorld world;
     private final List<Call> calls = new ArrayList<>();
 
     private static final class Call {
@@ -25,7 +25,7 @@ final class BlockedCalls {
         }
     }
 
-    BlockedCalls(HaWorld world) {
+    BlockedCalls(RingWorld world) {
         this.world = world;
     }
 

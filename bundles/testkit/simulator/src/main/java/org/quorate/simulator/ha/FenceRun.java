@@ -64,7 +64,7 @@ final class FenceRun {
             nextLevel();
             return;
         }
-        process.after(world.chance.between(100, 1500), () -> {
+        process.after(Delay.FENCE_DEVICE, () -> {
             boolean fails = world.now() < victim.deviceFailsUntil[escalation.level()];
             switching.answered(call(action.get(), fails && !world.chance.oneIn(3)));
             nextCall(switching);
@@ -82,7 +82,7 @@ final class FenceRun {
         if (action == AgentAction.STATUS) {
             return new AgentAnswer.Power(victim.isOn());
         }
-        victim.switchPower(action == AgentAction.ON, process.machine);
+        world.switchPower(victim, action == AgentAction.ON, process.machine);
         return new AgentAnswer.Done();
     }
 

@@ -19,13 +19,13 @@ final class HaChecks {
     /** For this long, HA takes an empty file for one that is being written. */
     private static final long EDIT_MILLIS = 2000;
 
-    private final HaWorld world;
+    private final RingWorld world;
     private final Map<HaInvariant, Long> counts = new EnumMap<>(HaInvariant.class);
     private Optional<HaOutcome.Failure> failure = Optional.empty();
     private final Map<NodeProcess, Long> rulesEmptySince = new HashMap<>();
     private boolean rulesErased;
 
-    HaChecks(HaWorld world) {
+    HaChecks(RingWorld world) {
         this.world = world;
     }
 
@@ -74,7 +74,7 @@ final class HaChecks {
                 .filter(each -> each.services.containsKey(service))
                 .toList();
         check(HaInvariant.ONE_NODE, hosts.size() == 1, () -> service + " runs on " + hosts);
-        if (service.equals(HaWorld.RESTRICTED) && !rulesErased) {
+        if (service.equals(RingWorld.RESTRICTED) && !rulesErased) {
             check(
                     HaInvariant.STRICT_RULES,
                     machine.id < world.machines.size(),

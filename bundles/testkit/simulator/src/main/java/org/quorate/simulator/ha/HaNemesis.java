@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.ha.control.Departure;
 import org.quorate.simulator.FaultClass;
 import org.quorate.simulator.world.Chance;
 
@@ -13,7 +14,7 @@ final class HaNemesis {
     private static final long MEAN_INTERVAL_MILLIS = 90_000;
     private static final long POWER_CHECK_MILLIS = 40_000;
 
-    private final HaWorld world;
+    private final RingWorld world;
     private final Operator operator;
     private final Map<HaFault, Long> counts = new EnumMap<>(HaFault.class);
     private boolean over;
@@ -28,7 +29,7 @@ final class HaNemesis {
     /** Whether the operator has begun to start those nodes. A sick node is not reachable either. */
     private boolean returning;
 
-    HaNemesis(HaWorld world) {
+    HaNemesis(RingWorld world) {
         this.world = world;
         this.operator = new Operator(world);
     }
@@ -116,7 +117,7 @@ final class HaNemesis {
                         && world.cluster
                                 .nemesis()
                                 .sickNodes()
-                                .begin(FaultClass.valueOf(fault.name()), machine.node, chance);
+                                .begin(FaultClass.valueOf(fault.name()), world.node(machine), chance);
         };
     }
 
@@ -181,10 +182,16 @@ final class HaNemesis {
         return true;
     }
 
-    private static boolean exit(Machine machine, boolean departs, Runnable next) {
+    private boolean exit(Machine machine, boolean departs, Runnable next) {
         var process = machine.process().filter(each -> !each.isLeaving());
-        process.ifPresent(each -> each.exit(departs, next));
+        process.ifPresent(each -> each.exit(departs ? Optional.of(drawDeparture()) : Optional.empty(), next));
         return process.isPresent();
+    }
+
+    private Departure drawDeparture() {
+        return world.hasGuests()
+                ? Departure.values()[world.chance.below(Departure.values().length)]
+                : Departure.FAILOVER;
     }
 
     private boolean breakLinks(Chance chance) {
@@ -216,11 +223,11 @@ final class HaNemesis {
     }
 
     private boolean lowerExpectedVotes(Machine machine) {
-        if (rescue || machine.node.isQuorate() || !machine.isInIntactRing() || isAnySeparated()) {
+        if (rescue || world.node(machine).isQuorate() || !world.isInIntactRing(machine) || isAnySeparated()) {
             return false;
         }
         rescue = true;
-        machine.forceQuorum();
+        world.forceQuorum(machine);
         return true;
     }
 
@@ -232,7 +239,7 @@ final class HaNemesis {
         return exit(machine, false, () -> {
             machine.startProcessAfter(1000);
             if (!over && !rescue && !isAnySeparated()) {
-                machine.separate();
+                world.separate(machine);
                 after(chance.between(5000, 15_000), () -> operator.removeOtherNodes(machine));
                 after(chance.between(30_000, 60_000), () -> rejoin(machine));
             }

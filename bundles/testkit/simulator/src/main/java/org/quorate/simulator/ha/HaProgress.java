@@ -16,11 +16,11 @@ final class HaProgress {
     /** The master removes this request without changing the plan. */
     private static final Request NO_OP = new Request.Maintenance("no-such-node", false);
 
-    private final HaWorld world;
+    private final RingWorld world;
     private String oldestRequest = "";
     private long since;
 
-    HaProgress(HaWorld world) {
+    HaProgress(RingWorld world) {
         this.world = world;
     }
 
@@ -48,7 +48,7 @@ final class HaProgress {
     }
 
     private long undisturbedFor(Machine machine) {
-        return world.cluster.progress().undisturbedFor(machine.node) / World.MILLISECOND;
+        return world.cluster.progress().undisturbedFor(world.node(machine)) / World.MILLISECOND;
     }
 
     /** Notes that the cluster makes a machine give up its services. */

@@ -11,10 +11,10 @@ public final class HaSimulator {
 
     /** Starts the cluster, injects the plan's faults, ends them, and checks that the services recover. */
     public static HaOutcome run(HaPlan plan) {
-        return run(new HaWorld(plan));
+        return run(new RingWorld(plan));
     }
 
-    static HaOutcome run(HaWorld world) {
+    static HaOutcome run(RingWorld world) {
         var plan = world.plan;
         var nemesis = new HaNemesis(world);
         var operator = new Operator(world);

@@ -7,17 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.clusterfs.tree.DamagedTreeException;
-import org.quorate.clusterfs.tree.Guests;
-import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.ha.control.Ports;
-import org.quorate.simulator.ha.model.HaMachine;
-import org.quorate.simulator.node.SimulatedNode;
+import org.quorate.ha.manager.Loads;
+import org.quorate.ha.manager.Loads.Amount;
 
 /** A machine: its power, its watchdog, the services that really run on it, and the node's process. */
-final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevice {
-    static final Duration WATCHDOG_TIMEOUT = Duration.ofSeconds(6);
-
+public final class Machine implements Ports.WatchdogDevice {
     /** How much of a service runs. */
     enum Extent {
         WHOLE,
@@ -27,20 +22,31 @@ final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevi
         HIDDEN_PART
     }
 
-    final SimulatedNode node;
+    public final String name;
+
+    final int id;
     final Map<String, Extent> services = new TreeMap<>();
 
     /** The guests for which a paused process awaits a migration. */
     final Set<String> incoming = new TreeSet<>();
 
+    /** The capacity, and the usage without guests. */
+    public Loads.Node idle = new Loads.Node(Amount.ZERO, Amount.ZERO);
+
     /** Machines with the same number can reach each other. */
     int segment;
 
     /** The machine's own copy of the files, while it is separated from the cluster. */
-    Optional<Volume> separated = Optional.empty();
+    Optional<Volume.Local> separated = Optional.empty();
 
     /** Length of the chain of reboots by fence devices that led to this boot. */
     int rebootChain;
+
+    // Faults of the IdealWorld, which end with a boot.
+    public boolean connected;
+    public boolean writesFail;
+    public boolean updatesFail;
+    public boolean mayBeMaster;
 
     long startsFailUntil;
     long stopsFailUntil;
@@ -52,14 +58,42 @@ final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevi
     final long[] deviceFailsUntil = new long[FenceRun.LEVELS];
 
     private final HaWorld world;
+    private Optional<NodeProcess> process = Optional.empty();
+    private boolean on;
+    private int boot;
 
     /** Identifies the watchdog's current timeout; 0 while it is stopped. */
     private long feeding;
 
-    Machine(HaWorld world, SimulatedNode node) {
-        super(node.id(), "n" + node.id());
+    Machine(HaWorld world, int id, String name) {
         this.world = world;
-        this.node = node;
+        this.id = id;
+        this.name = name;
+    }
+
+    /** Returns the running process. */
+    public Optional<NodeProcess> process() {
+        return process;
+    }
+
+    /** Returns whether the machine has power. */
+    public boolean isOn() {
+        return on;
+    }
+
+    /** Returns how often the machine has booted. */
+    public int boot() {
+        return boot;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    /** Returns whether all of a service runs here. */
+    public boolean runs(String service) {
+        return services.get(service) == Extent.WHOLE;
     }
 
     boolean isSeparated() {
@@ -70,89 +104,46 @@ final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevi
         return on && other.on && segment == other.segment;
     }
 
-    /** Returns whether all members of the node's ring are still in it and connected. */
-    boolean isInIntactRing() {
-        return node.isAlive()
-                && node.isOperational()
-                && node.members().stream()
-                        .map(member -> world.machines.get(member - 1))
-                        .allMatch(member -> reaches(member)
-                                && member.node.isAlive()
-                                && member.node.ring().equals(node.ring()));
-    }
-
-    void powerOn() {
+    /** Boots the machine unless it is on. */
+    public void powerOn() {
         if (!on) {
             on = true;
             boot++;
-            world.rewire();
-            world.note(name + " boots");
-            startProcessAfter(world.chance.between(2000, 8000));
+            world.poweredOn(this);
+            startProcessAfter(world.millis(Delay.BOOT));
         }
     }
 
-    void powerOff(String cause) {
+    /** Ends the process and all services at once. */
+    public void powerOff(String cause) {
         if (on) {
-            world.note(name + " is off: " + cause);
             on = false;
             feeding = 0;
             services.clear();
             incoming.clear();
             endProcess();
-            node.disk().losePower();
-            world.rewire();
+            world.poweredOff(this, cause);
         }
     }
 
-    /** Performs the command of a fence device. */
-    void switchPower(boolean wanted, Machine by) {
-        if (!wanted) {
-            // An operator who forces quorum orders the startup fencing of the other side, even if that is the majority.
-            if (by.process().filter(process -> process.partition().isForced()).isEmpty()) {
-                world.progress.losesServices(this, by + " fences it");
-            }
-            powerOff("fenced by " + by);
-        } else if (!on) {
-            world.checks.rebooted(this, by);
-            powerOn();
-        }
-    }
-
-    void startProcessAfter(long millis) {
+    /** Starts the process, unless the machine loses power first. */
+    public void startProcessAfter(long millis) {
         int during = boot;
-        world.after(millis, () -> {
+        Runnable start = () -> {
             if (on && boot == during && process.isEmpty()) {
-                world.note(name + " starts its process" + (isSeparated() ? " in local mode" : ""));
-                if (!isSeparated()) {
-                    node.startNow();
-                }
-                var started = new NodeProcess(world, this, separated.orElse(new Volume.Replicated(node)));
-                process = Optional.of(started);
-                node.observe(started);
+                process = Optional.of(new NodeProcess(world, this));
             }
-        });
-    }
-
-    /** Does what {@code pvecm expected} does with the votes that are present. */
-    void forceQuorum() {
-        world.cluster.judge().quorumOverridden();
-        node.expectVotes(Math.max(1, node.count().totalVotes()));
-    }
-
-    /** Lets the next process run in local mode, on a copy of the stored files. */
-    void separate() {
-        try {
-            separated =
-                    Optional.of(new Volume.Separated(TreeLoader.load(node.disk().rows(), Guests.NONE)));
-        } catch (DamagedTreeException e) {
-            throw new AssertionError("no fault has damaged the store of " + name, e);
+        };
+        if (millis == 0) {
+            start.run();
+        } else {
+            world.after(millis, start);
         }
     }
 
     void endProcess() {
         process = Optional.empty();
-        node.crash();
-        world.device.decideSoon();
+        world.processEnded(this);
     }
 
     boolean isGuarded() {
@@ -170,7 +161,7 @@ final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevi
         if (!watchdogIsBusy) {
             openWatchdog();
         }
-        return WATCHDOG_TIMEOUT;
+        return world.options.settings().lease().watchdog();
     }
 
     @Override
@@ -183,9 +174,12 @@ final class Machine extends HaMachine<NodeProcess> implements Ports.WatchdogDevi
     public void feed() {
         long fed = world.unique();
         feeding = fed;
-        world.after(WATCHDOG_TIMEOUT.toMillis(), () -> {
+        if (world.isIdeal()) {
+            return; // IdealMember switches the machine off when its lease is over
+        }
+        world.after(world.options.settings().lease().watchdog().toMillis(), () -> {
             if (feeding == fed) {
-                world.progress.losesServices(this, "its watchdog resets it");
+                world.watchdogExpires(this);
                 powerOff("reset by its watchdog");
                 powerOn();
             }

@@ -1,242 +1,154 @@
 package org.quorate.simulator.ha;
 
-import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.Optional;
-import org.quorate.clusterfs.tree.Tree;
+import java.util.function.BooleanSupplier;
+import org.quorate.ha.config.Scheduling;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
 import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
-import org.quorate.ha.manager.Absences;
-import org.quorate.ha.manager.Lease;
-import org.quorate.simulator.ha.model.HaProcess;
-import org.quorate.simulator.node.NodeObserver;
-import org.quorate.simulator.node.StatusGroup;
+import org.quorate.ha.manager.Place;
 import org.quorate.simulator.world.World;
+import org.quorate.tree.TreeException;
 
-/** A process on the production ring. Its writes take time, and its watchdog resets the machine. */
-final class NodeProcess extends HaProcess implements NodeObserver {
-    /** Shorter than the defaults, so that more happens in a simulated minute. The lease outlasts a ring change and a replica's rejoin. */
-    private static final Settings SETTINGS = new Settings(
-            new Absences.Patience(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(25)),
-            Duration.ofSeconds(3),
-            new Lease(Duration.ofSeconds(25), Duration.ofSeconds(6), Machine.WATCHDOG_TIMEOUT));
+/** One life of a node's process. It drives the production {@link Controller} as the HA bundle does, in virtual time. */
+public final class NodeProcess {
+    /** The configuration of all nodes, and whether they have watchdogs, fence devices and runtimes for guests. */
+    record Options(
+            Settings settings,
+            ExitTimeouts exit,
+            Scheduling scheduling,
+            boolean watchdogs,
+            boolean devices,
+            boolean guests) {}
 
-    private static final long TICK_MILLIS = 1000;
-    private static final long WAKE_MILLIS = 50;
-    private static final long HEARTBEAT_MILLIS = 2000;
-    private static final long RESTART_MILLIS = 2000;
-    private static final int STOP_TICKS = 8;
+    /** The seconds that an exit waits for migrations (0 omits this phase), for the handover, and for the stops that the lease requires. */
+    record ExitTimeouts(int migration, int handover, int lease) {}
+
+    private interface Attempt {
+        void run() throws TreeException, InterruptedException;
+    }
+
+    public final Controller controller;
 
     final Machine machine;
+    final Member member;
     final ClusterFiles store;
-    final Controller controller;
 
     private final HaWorld world;
-    private final Volume volume;
-
-    /** Empty in local mode. */
-    private final Optional<StatusGroup> status;
-
-    private long nextHeartbeat;
-    private Tree seen = Tree.empty();
-    private boolean waking;
-    private boolean renewing;
+    private boolean polling;
     private boolean leaving;
     private boolean polls = true;
 
-    NodeProcess(HaWorld world, Machine machine, Volume volume) {
-        super(machine, machine.isSeparated() ? Partitions.alone(machine) : Partitions.beforeRing(world));
+    NodeProcess(HaWorld world, Machine machine) {
         this.world = world;
         this.machine = machine;
-        this.volume = volume;
-        this.status = machine.isSeparated() ? Optional.empty() : Optional.of(StatusGroup.join(machine.node));
-        this.store = new ClusterFiles(world, this, volume);
-        Optional<Ports.WatchdogDevice> watchdog =
-                world.plan.layout().hasWatchdogs() ? Optional.of(machine) : Optional.empty();
+        this.member = world.join(this);
+        this.store = new ClusterFiles(world, member);
         var agents = world.runtimes.apply(this);
-        this.controller = new Controller(
-                place(),
-                SETTINGS,
-                new Ports(
-                        this,
-                        store,
-                        world.hasGuests() ? new SimulatedGuests(world, this, agents) : agents,
-                        new SimulatedDevices(world, this),
-                        watchdog));
-        after(TICK_MILLIS, this::tick);
+        var ports = new Ports(
+                member,
+                store,
+                world.options.guests() ? new SimulatedGuests(world, this, agents) : agents,
+                new SimulatedDevices(world, this),
+                world.options.watchdogs() ? Optional.of(machine) : Optional.empty());
+        this.controller =
+                new Controller(new Place(machine.name, "boot" + machine.boot()), world.options.settings(), ports);
     }
 
     /** Returns whether this process and the run continue. */
-    @Override
-    public boolean isAlive() {
-        return super.isAlive() && world.checks.failure().isEmpty();
+    boolean isAlive() {
+        return machine.process().orElse(null) == this && member.isRunning();
     }
 
     /** Schedules an action that is dropped if this process has ended by then, and delayed while it is paused. */
     void after(long millis, Runnable action) {
         world.after(millis, () -> {
-            if (isAlive() && machine.node.remainingPause() > 0) {
-                after(Math.ceilDiv(machine.node.remainingPause(), World.MILLISECOND), action);
+            if (isAlive() && member.remainingPause() > 0) {
+                after(Math.ceilDiv(member.remainingPause(), World.MILLISECOND), action);
             } else if (isAlive()) {
                 action.run();
             }
         });
     }
 
-    @Override
-    protected boolean isPolling() {
-        return super.isPolling() || store.isAwaitingWrite();
+    void after(Delay delay, Runnable action) {
+        after(world.millis(delay), action);
     }
 
-    private void tick() {
-        after(TICK_MILLIS, this::tick);
-        if (controller.isGuarded()) {
-            renewLease();
-            controller.guard();
-        }
-        poll();
+    boolean isPolling() {
+        return polling || member.isAwaitingWrite();
     }
 
-    private void renewLease() {
-        if (!renewing) {
-            renewing = true;
-            long began = nanos();
-            var then = partition();
-            store.writes.sync(error -> {
-                renewing = false;
-                if (error.isEmpty()) {
-                    controller.renewLease(began, then);
-                }
-            });
-        }
+    /** Returns false once the exit has stopped the polling thread. */
+    boolean polls() {
+        return polls;
     }
 
-    private void poll() {
-        if (isPolling()) {
-            wake();
-        } else if (polls) {
-            world.checks.reads(this, store.rules());
-            onPollingThread(controller::poll);
+    void poll() {
+        onPollingThread(controller::poll);
+    }
+
+    /** Runs a call of the polling thread. After a refusal, the next poll tries again. */
+    private void onPollingThread(Attempt call) {
+        polling = true;
+        try {
+            call.run();
+        } catch (TreeException | InterruptedException _) {
+            // refused, or the process has ended
+        } finally {
+            polling = false;
         }
     }
 
-    @Override
-    public void counted() {
-        var previous = partition();
-        var members = machine.node.count().members().keySet();
-        var partition = Partitions.counted(world, machine.node);
-        setPartition(partition, members);
-        if (partition.ring() != previous.ring()) {
-            machine.rebootChain = 2 * members.size() > world.machines.size() ? 0 : machine.rebootChain;
-            world.device.decideSoon();
-        }
-        if (partition.ring() != previous.ring() || partition.quorate() != previous.quorate()) {
-            world.note(machine + " is in ring " + partition.ring() + " " + members
-                    + (partition.quorate() ? "" : " without quorum"));
-        }
-    }
-
-    @Override
-    public void applied() {
-        if (volume.tree() != seen) {
-            seen = volume.tree();
-            if (controller.takesPart()) {
-                wake();
-            }
-        }
-    }
-
-    /** Exits, and is started again as by systemd. */
-    @Override
-    public boolean expelled() {
-        after(0, () -> exit(false, () -> machine.startProcessAfter(RESTART_MILLIS)));
-        return true;
-    }
-
-    boolean isLeaving() {
+    /** Returns whether the exit has begun. */
+    public boolean isLeaving() {
         return leaving;
     }
 
-    /** Exits in order, after handing over the services if {@code departs}, and then runs {@code next}. */
-    void exit(boolean departs, Runnable next) {
+    /** Exits in order, as part of a shutdown or alone, and then runs {@code next}. */
+    public void exit(Optional<Departure> departure, Runnable next) {
         if (leaving) {
             return;
         }
         leaving = true;
-        if (departs) {
-            controller.shutDown(
-                    world.hasGuests()
-                            ? Departure.values()[world.chance.below(Departure.values().length)]
-                            : Departure.FAILOVER);
+        departure.ifPresent(controller::shutDown);
+        var timeouts = world.options.exit();
+        Runnable handOver =
+                () -> await(() -> departure.isEmpty() || controller.hasDeparted(), timeouts.handover(), () -> {
+                    polls = false;
+                    await(() -> !isPolling(), Integer.MAX_VALUE, () -> announceExit(next));
+                });
+        if (timeouts.migration() > 0 && departure.equals(Optional.of(Departure.MIGRATE))) {
+            await(() -> controller.isDeparting() || controller.hasDeparted(), timeouts.migration(), () -> {
+                controller.depart();
+                handOver.run();
+            });
+        } else {
+            handOver.run();
         }
-        await(() -> !departs || controller.hasDeparted(), STOP_TICKS, () -> {
-            polls = false;
-            await(() -> !isPolling(), Integer.MAX_VALUE, () -> announceExit(next));
-        });
     }
 
     private void announceExit(Runnable next) {
         onPollingThread(controller::announceExit);
         if (isAlive()) {
             boolean stops = controller.beginExit();
-            await(() -> !stops || !controller.guard(), STOP_TICKS, () -> {
+            await(() -> !stops || !controller.guard(), world.options.exit().lease(), () -> {
                 controller.exit(!stops || !controller.guard());
                 world.note(machine + " exits");
-                machine.node.leave();
+                member.leave();
                 machine.endProcess();
                 next.run();
             });
         }
     }
 
-    @Override
-    protected void nextSecond(Runnable action) {
-        after(TICK_MILLIS, action);
-    }
-
-    @Override
-    public long nanos() {
-        return world.cluster.now();
-    }
-
-    @Override
-    public long stamp() {
-        return world.unique();
-    }
-
-    @Override
-    public void log(Level level, String message) {
-        world.note(machine + " logs: " + message);
-    }
-
-    @Override
-    public void wake() {
-        if (!waking) {
-            waking = true;
-            after(WAKE_MILLIS, () -> {
-                waking = false;
-                poll();
-            });
+    /** Runs {@code next} when a condition holds, or after a timeout. */
+    private void await(BooleanSupplier condition, long seconds, Runnable next) {
+        if (seconds == 0 || condition.getAsBoolean()) {
+            next.run();
+        } else {
+            after(1000, () -> await(condition, seconds - 1, next));
         }
-    }
-
-    @Override
-    public void sendHeartbeat() {
-        if (world.now() >= nextHeartbeat) {
-            nextHeartbeat = world.now() + HEARTBEAT_MILLIS;
-            status.ifPresent(StatusGroup::sendHeartbeat);
-        }
-    }
-
-    @Override
-    public long heartbeat(int nodeId) {
-        return status.map(group -> group.heartbeats(nodeId)).orElse(0L);
-    }
-
-    @Override
-    public void expel(int nodeId, String reason) {
-        machine.node.expel(nodeId, reason);
     }
 }

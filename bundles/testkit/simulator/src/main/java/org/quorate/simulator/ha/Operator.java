@@ -14,7 +14,7 @@ import org.quorate.ha.manager.Request;
 import org.quorate.simulator.world.Chance;
 
 /** Edits the HA configuration and sends requests, as an administrator does. */
-record Operator(HaWorld world) {
+record Operator(RingWorld world) {
     private static final long STEP_MILLIS = 5000;
     private static final int RECOVERY_STEPS = 40;
     private static final int BOOT_SECONDS = 60;
@@ -30,22 +30,22 @@ record Operator(HaWorld world) {
     }
 
     static String rules(int nodes) {
-        return "node-affinity: licensed\n\tresources " + HaWorld.RESTRICTED + "\n\tstrict 1\n\tnodes "
+        return "node-affinity: licensed\n\tresources " + RingWorld.RESTRICTED + "\n\tstrict 1\n\tnodes "
                 + IntStream.range(1, nodes).mapToObj(id -> "n" + id).collect(Collectors.joining(",")) + "\n";
     }
 
     /** Begins a write, and returns whether the machine is a cluster member with quorum. */
-    private static boolean change(Machine machine, Consumer<ClusterFiles> change) {
-        var process = machine.process().filter(_ -> machine.node.isQuorate());
+    private boolean change(Machine machine, Consumer<ClusterFiles> change) {
+        var process = machine.process().filter(_ -> world.node(machine).isQuorate());
         process.ifPresent(each -> change.accept(each.store));
         return process.isPresent();
     }
 
-    private static boolean put(Machine machine, String path, String text) {
+    private boolean put(Machine machine, String path, String text) {
         return change(machine, files -> files.writes.put(path, text.getBytes(UTF_8), _ -> {}));
     }
 
-    private static boolean editResources(Machine machine, UnaryOperator<String> edit) {
+    private boolean editResources(Machine machine, UnaryOperator<String> edit) {
         return machine.process()
                 .filter(process -> put(
                         machine,
@@ -54,11 +54,11 @@ record Operator(HaWorld world) {
                 .isPresent();
     }
 
-    private static boolean editInPlace(Machine machine, Change change) {
-        return change(machine, files -> files.writes.submit(List.of(change), _ -> {}));
+    private boolean editInPlace(Machine machine, Change change) {
+        return change(machine, files -> files.writes.volume().submit(List.of(change), _ -> {}));
     }
 
-    private static boolean writeRules(Machine machine, String text) {
+    private boolean writeRules(Machine machine, String text) {
         return editInPlace(machine, new Change.Write(ClusterFiles.RULES, 0, text.getBytes(UTF_8)));
     }
 
@@ -77,8 +77,8 @@ record Operator(HaWorld world) {
         machine.separated.ifPresent(volume -> {
             for (var other : world.machines) {
                 if (other != machine) {
-                    volume.submit(new Change.Delete(ClusterFiles.statusPath(other.name)), _ -> {});
-                    volume.submit(new Change.Delete("nodes/" + other.name), _ -> {});
+                    volume.apply(new Change.Delete(ClusterFiles.statusPath(other.name)));
+                    volume.apply(new Change.Delete("nodes/" + other.name));
                 }
             }
         });
@@ -103,7 +103,7 @@ record Operator(HaWorld world) {
 
     /** Performs one action that concerns guests, and returns whether it was accepted. */
     boolean actOnGuest(Machine machine, Chance chance) {
-        var guest = HaWorld.GUESTS.get(chance.below(HaWorld.GUESTS.size()));
+        var guest = RingWorld.GUESTS.get(chance.below(RingWorld.GUESTS.size()));
         var node = world.machines.get(chance.below(world.machines.size())).name;
         return switch (chance.below(10)) {
             case 0 -> {
@@ -137,7 +137,7 @@ record Operator(HaWorld world) {
         }
         var first = world.machines.getFirst();
         if (world.hasGuests()) {
-            HaWorld.GUESTS.forEach(
+            RingWorld.GUESTS.forEach(
                     guest -> put(first, ClusterFiles.guestPath(guest, world.machines.getLast().name), "memory: 512\n"));
         }
         put(first, ClusterFiles.RULES, rules(world.machines.size()));

@@ -18,11 +18,11 @@ final class Partitions {
         return new Partition(1, true, List.of(node), 0, Set.of(Trait.STANDALONE));
     }
 
-    static Partition beforeRing(HaWorld world) {
+    static Partition beforeRing(RingWorld world) {
         return new Partition(0, false, nodes(world, Map.of()), 0, Set.of());
     }
 
-    static Partition counted(HaWorld world, SimulatedNode node) {
+    static Partition counted(RingWorld world, SimulatedNode node) {
         var count = node.count();
         var traits = EnumSet.noneOf(Trait.class);
         for (var feature : count.features()) {
@@ -44,7 +44,7 @@ final class Partitions {
                 node.ring().sequence(), count.quorate(), nodes(world, count.members()), count.deviceVotes(), traits);
     }
 
-    private static List<Partition.Node> nodes(HaWorld world, Map<Integer, Integer> cast) {
+    static List<Partition.Node> nodes(HaWorld world, Map<Integer, Integer> cast) {
         return world.machines.stream()
                 .map(each -> {
                     boolean member = cast.containsKey(each.id);

@@ -12,7 +12,7 @@ import org.quorate.spi.fence.FenceAgent;
 
 /** Calls a plugin's fence agent, is the device behind it, and compares each result with the true power state. */
 final class PluginAgent implements SimulatedDevice {
-    private final HaWorld world;
+    private final RingWorld world;
     private final PluginGuard guard;
     private final PluginRun.Agent subject;
     private @Nullable FenceAgent agent;
@@ -33,7 +33,7 @@ final class PluginAgent implements SimulatedDevice {
         }
     }
 
-    PluginAgent(HaWorld world, PluginGuard guard, PluginRun.Agent subject) {
+    PluginAgent(RingWorld world, PluginGuard guard, PluginRun.Agent subject) {
         this.world = world;
         this.guard = guard;
         this.subject = subject;
@@ -105,7 +105,7 @@ final class PluginAgent implements SimulatedDevice {
                 }
                 throw new InterruptedIOException("timed out");
             } else if (current.fault == Fault.NONE) {
-                victim.switchPower(on, current.by);
+                world.switchPower(victim, on, current.by);
             }
         }
     }

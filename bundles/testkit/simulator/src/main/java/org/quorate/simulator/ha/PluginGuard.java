@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class PluginGuard {
     private static final long WATCH_MILLIS = 50;
 
-    private final HaWorld world;
+    private final RingWorld world;
     private final PluginRun.Timeouts timeouts;
     private final long limitNanos;
     private @Nullable String operation;
@@ -33,7 +33,7 @@ final class PluginGuard {
         private static final long serialVersionUID = 1;
     }
 
-    PluginGuard(HaWorld world, PluginRun.Timeouts timeouts) {
+    PluginGuard(RingWorld world, PluginRun.Timeouts timeouts) {
         this.world = world;
         this.timeouts = timeouts;
         this.limitNanos = TimeUnit.NANOSECONDS.convert(timeouts.normal().multipliedBy(2));

@@ -42,7 +42,7 @@ public final class PluginRun {
         if (subject instanceof Agent && plan.layout().hasWatchdogs()) {
             plan = plan.with(plan.layout().hasQuorumDevice() ? Layout.QDEVICE : Layout.MAJORITY);
         }
-        var world = new HaWorld(plan);
+        var world = new RingWorld(plan);
         var guard = new PluginGuard(world, timeouts);
         switch (subject) {
             case Agent agent -> world.fenceAgent = new PluginAgent(world, guard, agent);

@@ -20,7 +20,7 @@ import org.quorate.spi.ha.ResourceRuntime;
 final class PluginRuntime implements Ports.Agents, SimulatedMachine {
     private static final String TYPE = "sim:";
 
-    private final HaWorld world;
+    private final RingWorld world;
     private final PluginGuard guard;
     private final NodeProcess process;
     private final Machine machine;
@@ -49,7 +49,7 @@ final class PluginRuntime implements Ports.Agents, SimulatedMachine {
         }
     }
 
-    PluginRuntime(HaWorld world, PluginGuard guard, NodeProcess process, PluginRun.Runtime subject) {
+    PluginRuntime(RingWorld world, PluginGuard guard, NodeProcess process, PluginRun.Runtime subject) {
         this.world = world;
         this.guard = guard;
         this.process = process;

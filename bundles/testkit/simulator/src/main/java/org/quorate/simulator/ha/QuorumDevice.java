@@ -4,12 +4,12 @@ import org.quorate.quorum.votes.DeviceVote;
 
 /** A QNetd server with one vote. It votes for the ring of a favoured node, and withdraws its vote from the other rings first. */
 final class QuorumDevice {
-    private final HaWorld world;
+    private final RingWorld world;
 
     /** The index of that node. If the node is down, the next one that is up takes its place. */
     private int favoured;
 
-    QuorumDevice(HaWorld world) {
+    QuorumDevice(RingWorld world) {
         this.world = world;
     }
 

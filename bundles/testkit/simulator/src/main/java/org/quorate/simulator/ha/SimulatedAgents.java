@@ -44,8 +44,8 @@ final class SimulatedAgents implements Ports.Agents {
             case STOP -> () -> stop(service);
             case NONE, PROBE, RESUME, CLAIM, RELEASE -> () -> monitor(service);
         };
-        long longest = duty == Duty.START || duty == Duty.STOP ? 3000 : 200;
-        process.after(world.chance.between(20, longest), () -> done.accept(result.get()));
+        var delay = duty == Duty.START || duty == Duty.STOP ? Delay.START_OR_STOP : Delay.MONITOR;
+        process.after(delay, () -> done.accept(result.get()));
     }
 
     private ResourceAnswer monitor(String service) {
@@ -62,13 +62,17 @@ final class SimulatedAgents implements Ports.Agents {
             return () -> monitor(service);
         }
         world.note(machine + " starts " + service);
-        machine.services.put(service, world.chance.oneIn(2) ? Extent.PART : Extent.HIDDEN_PART);
-        world.checks.started(machine, service);
-        world.checks.starts(machine, service);
+        machine.services.put(service, world.oneIn(2) ? Extent.PART : Extent.HIDDEN_PART);
+        world.started(machine, service, false);
         return () -> {
             if (world.now() < machine.startsFailUntil) {
                 var remedy = Remedy.values()[world.chance.below(Remedy.values().length)];
                 return new ResourceAnswer.Failed("start failed, remedy " + remedy, remedy);
+            }
+            var failure = world.guest(service).startFailure(machine);
+            if (failure.isPresent()) {
+                machine.services.remove(service);
+                return new ResourceAnswer.Failed(failure.get(), Remedy.HERE);
             }
             machine.services.put(service, Extent.WHOLE);
             return new ResourceAnswer.Running();
@@ -78,17 +82,19 @@ final class SimulatedAgents implements Ports.Agents {
     private ResourceAnswer stop(String service) {
         if (world.now() >= machine.stopsFailUntil) {
             failedStops.remove(service);
-            machine.services.remove(service);
-            return new ResourceAnswer.Stopped();
+            var failure = world.guest(service).stop(machine);
+            return failure.isPresent()
+                    ? new ResourceAnswer.Failed(failure.get(), Remedy.HERE)
+                    : new ResourceAnswer.Stopped();
         }
-        var partition = process.partition();
-        if (countedRing != partition.ring() || !partition.quorate() || !machine.isInIntactRing()) {
+        var partition = process.member.partition();
+        if (countedRing != partition.ring() || !partition.quorate() || !process.member.isCurrent()) {
             countedRing = partition.ring();
             failedStops.clear();
         }
         if (failedStops.merge(service, 1, Integer::sum) >= FAILED_STOPS && !process.isLeaving()) {
-            world.checks.stopKeepsFailing(machine, service, process.controller.status());
+            world.stopKeepsFailing(process, service);
         }
-        return new ResourceAnswer.Failed("stop failed", world.chance.oneIn(2) ? Remedy.HERE : Remedy.ELSEWHERE);
+        return new ResourceAnswer.Failed("stop failed", world.oneIn(2) ? Remedy.HERE : Remedy.ELSEWHERE);
     }
 }

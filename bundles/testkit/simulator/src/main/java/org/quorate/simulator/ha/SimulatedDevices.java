@@ -17,8 +17,8 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     @Override
     public void begin(String node, boolean reboot, Consumer<String> done) {
         var victim = world.machine(node);
-        var action = reboot && victim.isOn() ? FenceAction.REBOOT : FenceAction.OFF;
-        process.after(100, () -> {
+        var action = reboot && victim.isOn() && !world.isIdeal() ? FenceAction.REBOOT : FenceAction.OFF;
+        process.after(Delay.FENCE_REQUEST, () -> {
             if (nodes().isEmpty()) {
                 done.accept("no device");
             } else {
@@ -29,8 +29,12 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
 
     @Override
     public void confirmPowerLoss(String node, Runnable done) {
+        if (world.isIdeal()) {
+            done.run(); // a scenario always waits for the fence delay
+            return;
+        }
         var victim = world.machine(node);
-        process.after(100, () -> {
+        process.after(Delay.FENCE_REQUEST, () -> {
             if (!nodes().isEmpty() && !victim.isOn() && refusal(victim).isEmpty()) {
                 proveIfOff(victim, "as its device reports it off", _ -> done.run());
             } else {
@@ -41,7 +45,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
 
     @Override
     public Set<String> nodes() {
-        return world.plan.layout().hasWatchdogs()
+        return !world.options.devices()
                 ? Set.of()
                 : world.machines.stream().map(machine -> machine.name).collect(Collectors.toSet());
     }
@@ -81,7 +85,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     }
 
     Optional<String> refusal(Machine victim) {
-        var partition = process.partition();
+        var partition = process.member.partition();
         return Permit.refusal(
                 new FenceRequest(victim.name, FenceAction.OFF, "root@pam", false),
                 partition.quorate(),
@@ -93,7 +97,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
         var proof = new Ports.Proof(process.machine.name, version, how.equals(BY_WATCHDOG));
         process.store.record(victim.name, proof, error -> {
             if (error.isEmpty()) {
-                world.note(process.machine + " records that " + victim + " is fenced, " + how);
+                world.proved(victim, process.machine, how);
             }
             done.accept(error);
         });

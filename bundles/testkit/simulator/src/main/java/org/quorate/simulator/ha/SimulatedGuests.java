@@ -32,7 +32,7 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
     }
 
     private Ports.Agents agents(String service) {
-        return HaWorld.GUESTS.contains(service) ? model : others;
+        return Guest.isGuest(service) ? model : others;
     }
 
     @Override
@@ -47,8 +47,9 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
 
     @Override
     public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
-        if (duty == Duty.START && HaWorld.GUESTS.contains(service) && !isHere(service)) {
-            process.after(10, () -> done.accept(new ResourceAnswer.Failed("it is on another node", Remedy.HERE)));
+        if (duty == Duty.START && Guest.isGuest(service) && !isHere(service)) {
+            process.after(
+                    Delay.REFUSAL, () -> done.accept(new ResourceAnswer.Failed("it is on another node", Remedy.HERE)));
         } else {
             agents(service).begin(duty, service, options, done);
         }
@@ -65,12 +66,12 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
 
     @Override
     public Set<String> types() {
-        return Set.of("vm");
+        return Guest.TYPES;
     }
 
     @Override
     public Optional<String> location(String service) {
-        return HaWorld.GUESTS.contains(service) ? Optional.of(process.store.location(service)) : Optional.empty();
+        return Guest.isGuest(service) ? Optional.of(process.store.location(service)) : Optional.empty();
     }
 
     @Override
@@ -84,16 +85,16 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
         world.note(machine + " begins to move " + service + " to " + target);
         if (live && receiver.isOn()) {
             receiver.incoming.add(service);
-        } else if (!live) {
+        } else if (!live && !world.isIdeal()) {
             machine.services.remove(service);
         }
-        begin(service, 8000, done, () -> commit(service, receiver, done));
+        begin(service, Delay.MOVE, done, () -> commit(service, receiver, live, done));
     }
 
-    private void begin(String service, long maxMillis, Consumer<String> done, Runnable commit) {
+    private void begin(String service, Delay delay, Consumer<String> done, Runnable commit) {
         Consumer<String> end = done::accept;
         moves.put(service, end);
-        process.after(world.chance.between(50, maxMillis), () -> {
+        process.after(delay, () -> {
             if (moves.remove(service, end)) {
                 commit.run();
             }
@@ -101,13 +102,14 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
     }
 
     /** The source pauses before the rename and does not resume while its outcome is unknown. */
-    private void commit(String service, Machine receiver, Consumer<String> done) {
+    private void commit(String service, Machine receiver, boolean live, Consumer<String> done) {
+        var failure = process.member.reaches(receiver)
+                ? world.guest(service).prepareMove(machine, live)
+                : Optional.of(receiver + " is unreachable");
         boolean runs = machine.services.containsKey(service);
-        if (runs && !receiver.incoming.contains(service)
-                || !machine.node.members().contains(receiver.id)
-                || world.chance.oneIn(6)) {
+        if (failure.isPresent() || runs && !receiver.incoming.contains(service) || world.oneIn(6)) {
             receiver.incoming.remove(service);
-            done.accept("the transfer failed");
+            done.accept(failure.orElse("the transfer failed"));
             return;
         }
         machine.services.remove(service);
@@ -115,7 +117,7 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
             if (receiver.incoming.remove(service) && runs && problem.isEmpty()) {
                 world.note(receiver + " resumes " + service);
                 receiver.services.put(service, Extent.WHOLE);
-                world.checks.started(receiver, service);
+                world.started(receiver, service, true);
             }
             done.accept(problem);
         });
@@ -131,7 +133,8 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
     @Override
     public void recover(String service, String source, Consumer<String> done) {
         world.note(machine + " recovers " + service + " from " + source);
-        begin(service, 1000, done, () -> {
+        begin(service, Delay.RECOVERY, done, () -> {
+            world.guest(service).clearStaleLock();
             if (isHere(service)) {
                 done.accept("");
             } else {
@@ -146,12 +149,12 @@ final class SimulatedGuests implements Ports.Agents, Ports.Guests {
         model.begin(Duty.STOP, service, Map.of(), done);
     }
 
-    /** Starts and stops end within seconds anyway. */
+    /** Starts and stops end within seconds anyway, and so do the moves of a scenario. */
     @Override
     public void abort(String service) {
-        var end = moves.remove(service);
+        var end = world.isIdeal() ? null : moves.remove(service);
         if (end != null) {
-            process.after(10, () -> end.accept("aborted"));
+            process.after(Delay.REFUSAL, () -> end.accept("aborted"));
         }
     }
 }

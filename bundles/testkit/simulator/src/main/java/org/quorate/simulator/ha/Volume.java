@@ -1,40 +1,37 @@
 package org.quorate.simulator.ha;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
-import org.quorate.simulator.node.SimulatedNode;
+import org.quorate.tree.TreeException;
 
-/** The copy of the cluster file system that a node's process works on. */
-sealed interface Volume {
+/** Access to a copy of the cluster file system. */
+interface Volume {
     /** Returns what readers see. */
     Tree tree();
 
-    /** Submits a change; {@code done} receives its error, at once or later. It is not called if the process ends first. */
-    void submit(Change change, Consumer<Optional<Errno>> done);
+    /** Submits the changes together, and reports the result of the last one. */
+    void submit(List<Change> changes, Writes.Done done);
 
-    /** The replica of a cluster member. */
-    record Replicated(SimulatedNode node) implements Volume {
-        @Override
-        public Tree tree() {
-            var replica = node.tree().replica();
-            return replica == null ? Tree.empty() : replica.tree();
-        }
-
-        @Override
-        public void submit(Change change, Consumer<Optional<Errno>> done) {
-            node.tree().ask(change, done);
-            node.afterRequest();
-        }
+    /** Begins a write, blocks until it has ended, and returns its error. The default suits writes that take no time. */
+    default Optional<Errno> await(Consumer<Writes.Done> write) throws InterruptedException {
+        var results = new ArrayList<Optional<Errno>>();
+        write.accept(results::add);
+        return results.getFirst();
     }
 
-    /** The copy of a separated node. It is discarded when the node joins the cluster again. */
-    final class Separated implements Volume {
+    /** Can refuse a write of the HA logic. The content is empty for a removal. */
+    default void admit(Optional<Object> content) throws TreeException {}
+
+    /** A copy that is not replicated. */
+    final class Local implements Volume {
         private Tree tree;
 
-        Separated(Tree tree) {
+        Local(Tree tree) {
             this.tree = tree;
         }
 
@@ -43,11 +40,15 @@ sealed interface Volume {
             return tree;
         }
 
-        @Override
-        public void submit(Change change, Consumer<Optional<Errno>> done) {
+        Optional<Errno> apply(Change change) {
             var applied = tree.apply(change, 0, 0);
             tree = applied.after();
-            done.accept(Optional.ofNullable(applied.error()));
+            return Optional.ofNullable(applied.error());
+        }
+
+        @Override
+        public void submit(List<Change> changes, Writes.Done done) {
+            done.accept(changes.stream().map(this::apply).toList().getLast());
         }
     }
 }

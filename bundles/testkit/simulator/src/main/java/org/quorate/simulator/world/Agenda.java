@@ -13,7 +13,7 @@ public final class Agenda {
     private long added;
 
     /** Adds something; the answer may be changed until the next call. */
-    Happening add(long at, Happening.Kind kind, int node, int life, int from, @Nullable Object what) {
+    public Happening add(long at, Happening.Kind kind, int node, int life, int from, @Nullable Object what) {
         var happening = spares == 0 ? null : spare[--spares];
         if (happening == null) {
             happening = new Happening();
@@ -26,9 +26,13 @@ public final class Agenda {
         return happening;
     }
 
+    /** Returns when the first entry is due; {@link Long#MAX_VALUE} if there is none. */
+    public long next() {
+        return size == 0 ? Long.MAX_VALUE : at(0).at;
+    }
+
     /** The next, if it is due by then. */
-    @Nullable
-    Happening poll(long until) {
+    public @Nullable Happening poll(long until) {
         var first = heap[0];
         if (size == 0 || first == null || first.at > until) {
             return null;

@@ -63,8 +63,8 @@ class MissingWatchdogTest {
         machine.powerOn();
     }
 
-    private static HaWorld runningCluster(long seed) {
-        var world = new HaWorld(new HaPlan(seed, 0, Layout.WATCHDOG, Set.of(HaFault.GUESTS)));
+    private static RingWorld runningCluster(long seed) {
+        var world = new RingWorld(new HaPlan(seed, 0, Layout.WATCHDOG, Set.of(HaFault.GUESTS)));
         new Operator(world).install();
         world.runFor(30_000);
         return world;

@@ -31,11 +31,11 @@ class SickMasterTest {
             world.cluster
                     .nemesis()
                     .sickNodes()
-                    .begin(fault, master.node, SICK_SECONDS * World.SECOND, new Chance(seed, 0));
+                    .begin(fault, world.node(master), SICK_SECONDS * World.SECOND, new Chance(seed, 0));
             world.runFor(SICK_SECONDS * 1000);
 
             assertThat(world.checks.failure()).as("seed %d", seed).isEmpty();
-            assertThat(world.cluster.progress().undisturbedFor(healthy.node))
+            assertThat(world.cluster.progress().undisturbedFor(world.node(healthy)))
                     .isGreaterThanOrEqualTo(SICK_SECONDS * World.SECOND);
             assertThat(healthy.services).as("seed %d", seed).containsAllEntriesOf(services);
         }
@@ -50,7 +50,11 @@ class SickMasterTest {
             world.cluster
                     .nemesis()
                     .sickNodes()
-                    .begin(FaultClass.LOW_BANDWIDTH, master.node, SICK_SECONDS * World.SECOND, new Chance(seed, 0));
+                    .begin(
+                            FaultClass.LOW_BANDWIDTH,
+                            world.node(master),
+                            SICK_SECONDS * World.SECOND,
+                            new Chance(seed, 0));
             world.cluster.network().port(0).limitRate(250_000);
             world.runFor(10_000);
 
@@ -59,12 +63,14 @@ class SickMasterTest {
             world.runFor(70_000);
 
             assertThat(world.checks.failure()).as("seed %d", seed).isEmpty();
-            assertThat(world.machines.get(1).node.members()).as("seed %d", seed).doesNotContain(master.id);
+            assertThat(world.node(world.machines.get(1)).members())
+                    .as("seed %d", seed)
+                    .doesNotContain(master.id);
         }
     }
 
-    private static HaWorld runningCluster(long seed) {
-        var world = new HaWorld(new HaPlan(seed, 0, Layout.WATCHDOG, Set.of()));
+    private static RingWorld runningCluster(long seed) {
+        var world = new RingWorld(new HaPlan(seed, 0, Layout.WATCHDOG, Set.of()));
         new Operator(world).install();
         world.progress.begin();
         world.runFor(15_000);

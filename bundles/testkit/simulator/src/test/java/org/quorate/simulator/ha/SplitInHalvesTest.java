@@ -55,14 +55,14 @@ class SplitInHalvesTest {
     }
 
     /** Runs {@code pvecm expected} in the half with the higher node IDs. */
-    private static HaWorld splitAndForce(Layout layout, int nodes) {
+    private static RingWorld splitAndForce(Layout layout, int nodes) {
         var world = split(layout, nodes);
-        half(world, 1).getFirst().forceQuorum();
+        world.forceQuorum(half(world, 1).getFirst());
         voteFor(world, 0);
         return world;
     }
 
-    private static HaWorld split(Layout layout, int nodes) {
+    private static RingWorld split(Layout layout, int nodes) {
         var world = world(layout, nodes);
         new Operator(world).install();
         world.runFor(SETTLE_MILLIS);
@@ -72,20 +72,20 @@ class SplitInHalvesTest {
         return world;
     }
 
-    private static HaWorld world(Layout layout, int nodes) {
+    private static RingWorld world(Layout layout, int nodes) {
         return LongStream.rangeClosed(1, 100)
-                .mapToObj(seed -> new HaWorld(new HaPlan(seed, 0, layout, Set.of())))
+                .mapToObj(seed -> new RingWorld(new HaPlan(seed, 0, layout, Set.of())))
                 .filter(world -> world.machines.size() == nodes)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static void voteFor(HaWorld world, int index) {
+    private static void voteFor(RingWorld world, int index) {
         world.device.favour(index);
         world.runFor(SETTLE_MILLIS);
     }
 
-    private static List<Machine> half(HaWorld world, int segment) {
+    private static List<Machine> half(RingWorld world, int segment) {
         return world.machines.stream()
                 .filter(machine -> machine.segment == segment)
                 .toList();
