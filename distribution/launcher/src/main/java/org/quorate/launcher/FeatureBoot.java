@@ -96,7 +96,7 @@ final class FeatureBoot {
     private static void warnAboutPlugins(Path directory) {
         try (var files = Files.walk(directory)) {
             if (files.anyMatch(file -> file.toString().endsWith(".jar"))) {
-                LOG.warning("the plugins in " + directory + " do not run; use 'feature:enable plugins'");
+                LOG.warning("the plugins in " + directory + " do not run; use 'quorate feature enable plugins'");
             }
         } catch (IOException | UncheckedIOException _) {
             // no plugin could be loaded from there

@@ -33,6 +33,7 @@ class FeaturesTest {
                             .output())
                     .contains("quorate feature enable inventory");
 
+            usersAreManagedWithoutTheRestApi(cluster);
             aNodeWithoutHaCannotLeaveWhileHaHasServices(cluster);
             aChangeSurvivesARestart(cluster);
             anOldHealthReportIsIgnored(cluster);
@@ -55,13 +56,22 @@ class FeaturesTest {
         }
     }
 
+    private static void usersAreManagedWithoutTheRestApi(TestCluster cluster) throws Exception {
+        ok(cluster, "feature:enable access");
+        var added =
+                Program.ofDistribution().run("pveum", "--home", cluster.home(1).toString(), "user", "add", "joe@pve");
+        assertThat(added.exitCode()).as(added.output()).isZero();
+        assertThat(cluster.file(1, "user.cfg")).content().contains("user:joe@pve:");
+        ok(cluster, "feature:disable access");
+    }
+
     private static void aNodeWithoutHaCannotLeaveWhileHaHasServices(TestCluster cluster) throws Exception {
         Await.Text leave = () -> Program.ofDistribution()
                 .run("pvecm", "--home", cluster.home(1).toString(), "leave", "--dry-run")
                 .output();
         var owner =
                 Files.createFile(Files.createDirectories(cluster.file(1, "ha")).resolve("owner"));
-        Await.match("its services are unknown; run 'feature:enable ha'", leave);
+        Await.match("its services are unknown; run 'quorate feature enable ha'", leave);
         assertThat(refused(cluster, "pvecm:withdraw")).contains("its services are unknown");
         Files.delete(owner);
         assertThat(ok(cluster, "pvecm:leavecheck")).contains("standing=MEMBER").doesNotContain("obstacle=");

@@ -48,11 +48,13 @@ class OperationsTest {
         api = new ApiClient(
                 "127.0.0.1:" + run("rest port").output().strip(),
                 run("file show pve-root-ca.pem").output());
-        assertThat(run("pveum user add admin@pve --password long-secret").exitCode())
-                .isZero();
-        assertThat(run("pvesh set /access/password --userid root@pam --password long-secret")
-                        .exitCode())
-                .isZero();
+        var password = Files.writeString(directory.resolve("password"), "long-secret\n")
+                .toFile();
+        for (var line : List.of("pveum user add admin@pve", "pvesh set /access/password --userid root@pam")) {
+            assertThat(PROGRAM.run(password, (line + " --password --home " + home()).split(" ", -1))
+                            .exitCode())
+                    .isZero();
+        }
         api.login("root@pam", "long-secret");
         assertThat(get("cluster/log")).contains("admin@pve").doesNotContain("long-secret");
     }

@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.node.demand.Demands;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.LinkMatrix;
 import org.quorate.ring.LinkMatrix.Cell;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Inline;
 import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
@@ -24,7 +26,7 @@ import org.quorate.spi.rest.Allowed;
 public final class LinkOperations implements OperationProvider {
     private static final double NANOS_A_MICRO = 1000;
 
-    private final ClusterLinks links;
+    private final Demands demands;
 
     /** A row for each node, and the inconsistencies between the rows. */
     public record Matrix(List<String> findings, List<Row> nodes) implements Reply {}
@@ -44,8 +46,8 @@ public final class LinkOperations implements OperationProvider {
 
     /** Creates the operations. */
     @Activate
-    public LinkOperations(@Reference ClusterLinks links) {
-        this.links = links;
+    public LinkOperations(@Reference Demands demands) {
+        this.demands = demands;
     }
 
     @Operation("Show the links between all nodes, and the pairs that disagree about a link.")
@@ -53,7 +55,11 @@ public final class LinkOperations implements OperationProvider {
     @Command("ring matrix")
     @Allowed("Sys.Audit")
     public LinkMatrix matrix() {
-        return links.matrix();
+        return demands.find(ClusterLinks.class)
+                .orElseThrow(() -> new OperationException(
+                        OperationException.Kind.MISSING,
+                        "this node has no links, because it does not run a ring; see 'quorate status'"))
+                .matrix();
     }
 
     static Matrix reply(LinkMatrix result) {

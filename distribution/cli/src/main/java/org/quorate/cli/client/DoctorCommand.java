@@ -44,8 +44,7 @@ public final class DoctorCommand implements Callable<Integer> {
             System.out.print(answer.output());
             System.err.print(answer.errors());
             if (answer.output().isEmpty()) {
-                throw StartException.environment(
-                        "the node cannot run its health checks: its feature health is disabled (see feature:list), it is starting or stopping, runs Quorate 0.1.0, or its bundle org.quorate.health is stopped; try 'pvecm status'");
+                throw StartException.environment("the node cannot run its health checks; try 'pvecm status'");
             }
             return answer.exitCode();
         } catch (TimeoutException _) {

@@ -90,7 +90,7 @@ final class Heartbeats {
 
     /** Returns what the operator should do about a stalled node. */
     String remedy(Partition.Node node) {
-        return host.lacksHa(node.id()) ? "run 'feature:enable ha' there" : "check its disk";
+        return host.lacksHa(node.id()) ? "run 'quorate feature enable ha' there" : "check its disk";
     }
 
     private boolean hasWaited(Sample sample, Duration time) {

@@ -330,7 +330,7 @@ final class Master {
 
     private String problem(String name, Partition partition) {
         if (partition.nodes().stream().anyMatch(node -> node.name().equals(name) && host.lacksHa(node.id()))) {
-            return name + " does not run the feature ha; run 'feature:enable ha' there";
+            return name + " does not run the feature ha; run 'quorate feature enable ha' there";
         }
         if (heartbeats.isStalled(name)) {
             return "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name

@@ -51,7 +51,7 @@ public final class FeatureCheck implements HealthCheck {
                                         Finding.ofNode(
                                                 Severity.WARNING,
                                                 need + ", but the feature " + subsystem.feature() + " is not running",
-                                                "run 'feature:enable " + subsystem.feature()
+                                                "run 'quorate feature enable " + subsystem.feature()
                                                         + "' in the node's shell; if it is enabled, see bundle:diag and the node's log")));
             }
         }

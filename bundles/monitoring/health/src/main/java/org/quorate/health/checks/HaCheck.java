@@ -110,7 +110,7 @@ public final class HaCheck implements HealthCheck {
                         Severity.CRITICAL,
                         "service " + service.id() + " is not monitored, because " + service.node()
                                 + " does not run the feature ha",
-                        "run 'feature:enable ha' in the shell of " + service.node()));
+                        "run 'quorate feature enable ha' on " + service.node()));
             } else if (service.problem().endsWith("is still starting")) {
                 findings.add(Finding.ofCluster(
                         Severity.WARNING, "service " + service.id() + ": " + service.problem(), "try again shortly"));

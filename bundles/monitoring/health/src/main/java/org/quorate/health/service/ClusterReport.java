@@ -69,7 +69,7 @@ final class ClusterReport {
         addNote(
                 node,
                 "the node is a member, but does not report its health, because the feature health is not running",
-                "to include it, run 'feature:enable health' there");
+                "to include it, run 'quorate feature enable health' there");
     }
 
     private void addNote(String node, String message, String remedy) {

@@ -49,7 +49,7 @@ public final class ServiceHosts {
                 ? Optional.of("HA is not running on this node, so its services are unknown; "
                         + (starting
                                 ? "wait until the node has started"
-                                : "run 'feature:enable ha', or remove it with 'pvecm delnode' on another node"))
+                                : "run 'quorate feature enable ha', or remove it with 'pvecm delnode' on another node"))
                 : Optional.empty();
     }
 
@@ -61,7 +61,7 @@ public final class ServiceHosts {
             throw SharedFile.refused(
                     "cannot remove " + node + ": HA is not running on this node, so the services of " + node
                             + " are unknown",
-                    (NodeStart.isUnderWay() ? "wait until this node has started" : "run 'feature:enable ha'")
+                    (NodeStart.isUnderWay() ? "wait until this node has started" : "run 'quorate feature enable ha'")
                             + ", or run this command on another node");
         }
         var services = service == null ? List.<String>of() : service.servicesOn(node);

@@ -140,7 +140,7 @@ public final class Starter {
             demands.usage(subsystem)
                     .ifPresent(reason -> LOG.log(
                             System.Logger.Level.WARNING,
-                            "{0}, but the feature {1} is disabled on this node; to use it, run ''feature:enable {1}''",
+                            "{0}, but the feature {1} is disabled on this node; to use it, run ''quorate feature enable {1}''",
                             reason.split("; ", 2)[0],
                             name));
         }

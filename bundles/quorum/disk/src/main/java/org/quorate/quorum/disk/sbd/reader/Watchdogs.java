@@ -65,7 +65,7 @@ final class Watchdogs {
                 .filter(registration -> registration.type().equals(name.type()))
                 .max(Comparator.comparingInt(Registration::ranking))
                 .orElseThrow(() -> new IOException("no bundle provides watchdogs of type '" + name.type() + "'; "
-                        + (name.type().equals(KERNEL) ? "run 'feature:enable ha'" : "start it")
+                        + (name.type().equals(KERNEL) ? "run 'quorate feature enable ha'" : "start it")
                         + ", or correct the setting 'watchdog' of org.quorate.sbd"))
                 .provider()
                 .watchdog(name.device(), defaultTimeout);
