@@ -10,15 +10,10 @@ import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.jline.reader.Candidate;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.shell.result.CommandHelp;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
@@ -31,22 +26,18 @@ import org.quorate.tree.TreeException;
         function = {"__tree", "__bundles", "__loggers", "__commands"})
 public final class Completions {
     private final BundleContext context;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterTree tree;
+    private final Services services;
 
     /** Knows the bundles of its framework. */
     @Activate
     public Completions(BundleContext context) {
+        this.services = new Services(context);
         this.context = context;
     }
 
     /** Paths of the tree; a directory invites to go on. */
     public List<Candidate> __tree(CommandSession session) {
-        @Nullable ClusterTree current = tree;
+        var current = services.find(ClusterTree.class).orElse(null);
         String typed = Shell.getParsedLine(session).word();
         String folder = typed.substring(0, typed.lastIndexOf('/') + 1);
         if (current == null) {

@@ -9,15 +9,11 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
@@ -29,7 +25,6 @@ import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.NodeState;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.Required;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */
@@ -43,46 +38,12 @@ public final class NodeCommands {
 
     private final BundleContext context;
     private final NodeHome home;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable QuorumAdvisor advisor;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeIdentity identity;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeProcess process;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterRing ring;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Quorum quorum;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterTree tree;
+    private final Services services;
 
     /** Of the node it runs in. */
     @Activate
     public NodeCommands(BundleContext context, @Reference NodeHome home) {
+        this.services = new Services(context);
         this.context = context;
         this.home = home;
     }
@@ -90,20 +51,20 @@ public final class NodeCommands {
     /** In one answer, in every state. */
     @Descriptor("Shows the state of this node as key=value lines, for scripts")
     public NodeState state() {
-        @Nullable ClusterRing currentRing = ring;
-        @Nullable Quorum currentQuorum = quorum;
-        @Nullable ClusterTree currentTree = tree;
-        @Nullable RingStatus status = currentRing == null ? null : currentRing.status();
-        @Nullable NodeIdentity self = identity;
+        var ring = services.find(ClusterRing.class).map(ClusterRing::status);
         return new NodeState(
-                self == null ? "" : self.name(),
+                services.find(NodeIdentity.class).map(NodeIdentity::name).orElse(""),
                 Boolean.parseBoolean(context.getProperty(ALONE)),
                 ProcessHandle.current().pid(),
-                status == null ? "none" : status.ring().toString(),
-                status == null ? "none" : status.phase().name(),
-                status == null ? List.of() : status.members(),
-                currentQuorum != null && currentQuorum.status().quorate(),
-                currentTree == null ? "none" : currentTree.status().phase(),
+                ring.map(status -> status.ring().toString()).orElse("none"),
+                ring.map(status -> status.phase().name()).orElse("none"),
+                ring.map(RingStatus::members).orElse(List.of()),
+                services.find(Quorum.class)
+                        .map(quorum -> quorum.status().quorate())
+                        .orElse(false),
+                services.find(ClusterTree.class)
+                        .map(tree -> tree.status().phase())
+                        .orElse("none"),
                 home.mount(),
                 home.mount().filter(NodeCommands::mounted).isPresent());
     }
@@ -120,7 +81,7 @@ public final class NodeCommands {
                             absentValue = "false")
                     boolean yes)
             throws CommandFailedException {
-        QuorumGuard.check(session, advisor, yes, QuorumAdvisor::ofStopping);
+        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
         try {
             context.getBundle(0).stop(); // only begins to stop
         } catch (BundleException e) {
@@ -140,8 +101,8 @@ public final class NodeCommands {
                             absentValue = "false")
                     boolean yes)
             throws CommandFailedException {
-        QuorumGuard.check(session, advisor, yes, QuorumAdvisor::ofStopping);
-        Required.service(process, "launcher").startAgain();
+        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
+        services.require(NodeProcess.class, "launcher").startAgain();
     }
 
     private static boolean mounted(Path mount) {

@@ -3,12 +3,9 @@ package org.quorate.shell.command;
 import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
@@ -16,7 +13,6 @@ import org.quorate.quorum.advice.Impact;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
-import org.quorate.spi.command.Required;
 
 /** The vote count. */
 @Component(service = QuorumCommands.class)
@@ -26,29 +22,25 @@ import org.quorate.spi.command.Required;
 public final class QuorumCommands {
     private static final int DANGEROUS = 2;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable QuorumAdvisor advisor;
+    private final Services services;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Quorum quorum;
+    /** Called by the component runtime. */
+    @Activate
+    public QuorumCommands(BundleContext context) {
+        services = new Services(context);
+    }
 
     /** The count at this moment. */
     @Descriptor("Shows votes and members, as corosync-quorumtool does")
     public QuorumStatus status() throws CommandFailedException {
-        return Required.service(quorum, "quorum").status();
+        return services.require(Quorum.class, "quorum").status();
     }
 
     /** Predicts an action. The exit code is 2 if the action is dangerous. */
     @Descriptor("Shows what an action would do to the quorum; changes nothing")
     public ProgramResult impact(@Descriptor("stop, expected VOTES, votes, or delnode NODE") String[] action)
             throws CommandFailedException {
-        var service = Required.service(advisor, "quorum");
+        var service = services.require(QuorumAdvisor.class, "quorum");
         var verb = action.length == 0 ? "" : action[0];
         Impact impact;
         if (verb.equals("stop") && action.length == 1) {

@@ -3,12 +3,9 @@ package org.quorate.shell.command;
 import java.util.List;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.LinkRow;
@@ -20,11 +17,13 @@ import org.quorate.spi.command.CommandFailedException;
         scope = "ring",
         function = {"status", "links"})
 public final class RingCommands {
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterRing ring;
+    private final Services services;
+
+    /** Called by the component runtime. */
+    @Activate
+    public RingCommands(BundleContext context) {
+        services = new Services(context);
+    }
 
     /** All of it. */
     @Descriptor("Shows the ring: id, phase, members, transport and counters")
@@ -43,11 +42,10 @@ public final class RingCommands {
     }
 
     private ClusterRing ring() throws CommandFailedException {
-        var service = ring;
-        if (service == null) {
-            throw new CommandFailedException("the ring service is not available on this node; if it was stopped, run"
-                    + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log");
-        }
-        return service;
+        return services.find(ClusterRing.class)
+                .orElseThrow(
+                        () -> new CommandFailedException(
+                                "the ring service is not available on this node; if it was stopped, run"
+                                        + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log"));
     }
 }

@@ -4,13 +4,10 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.node.NodeHome;
@@ -21,7 +18,6 @@ import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.Required;
 
 /** Leaves and rejoins the ring while the rest of the node keeps running. The unit {@code corosync} calls these commands. */
 @Component(service = RingLifecycleCommands.class)
@@ -35,20 +31,13 @@ public final class RingLifecycleCommands {
     private final BundleCommands bundles;
     private final NodeProcess process;
     private final String engine;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable ActiveConfiguration configuration;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable QuorumAdvisor advisor;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable ClusterRing ring;
+    private final Services services;
 
     /** Creates the commands. */
     @Activate
     public RingLifecycleCommands(
             BundleContext context, @Reference BundleCommands bundles, @Reference NodeProcess process) {
+        this.services = new Services(context);
         this.bundles = bundles;
         this.process = process;
         this.engine = String.valueOf(context.getProperty("quorate.engine"));
@@ -69,7 +58,7 @@ public final class RingLifecycleCommands {
         if (isStandalone()) {
             return STANDALONE;
         }
-        QuorumGuard.check(session, advisor, yes, QuorumAdvisor::ofStopping);
+        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
         bundles.stop(ENGINE_BUNDLE);
         return "this node has left the ring; if it runs HA services, it is fenced unless it returns within the fence delay";
     }
@@ -81,12 +70,13 @@ public final class RingLifecycleCommands {
         if (isStandalone()) {
             return STANDALONE;
         }
-        if (ring != null) {
+        if (services.find(ClusterRing.class).isPresent()) {
             return "the ring is already running";
         }
         try {
             if (engine.equals(PassiveMode.NO_ENGINE)
-                    || !Required.service(configuration, "configuration").reloadWithoutRestart()) {
+                    || !services.require(ActiveConfiguration.class, "configuration")
+                            .reloadWithoutRestart()) {
                 process.startAgain();
                 return "the node restarts to apply corosync.conf";
             }

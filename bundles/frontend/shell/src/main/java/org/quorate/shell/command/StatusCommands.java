@@ -8,15 +8,11 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Process;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.Required;
 import org.quorate.spi.command.SessionVariables;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
@@ -29,22 +25,18 @@ import org.quorate.status.NodeValues;
         function = {"write", "kv", "put"})
 public final class StatusCommands {
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterStatus status;
+    private final Services services;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterLog log;
+    /** Called by the component runtime. */
+    @Activate
+    public StatusCommands(BundleContext context) {
+        services = new Services(context);
+    }
 
     /** On all nodes, in the name of who writes it. */
     @Descriptor("Writes a message into the cluster log")
     public void write(CommandSession session, @Descriptor("message") String message) throws CommandFailedException {
-        Required.service(log, "cluster log")
+        services.require(ClusterLog.class, "cluster log")
                 .log(ClusterLog.INFO, String.valueOf(session.get(SessionVariables.USER)), "shell", message);
     }
 
@@ -82,6 +74,6 @@ public final class StatusCommands {
     }
 
     private ClusterStatus status() throws CommandFailedException {
-        return Required.service(status, "node status");
+        return services.require(ClusterStatus.class, "node status");
     }
 }

@@ -7,16 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.ring.ClusterRing;
@@ -24,7 +19,6 @@ import org.quorate.ring.RingControl;
 import org.quorate.shell.result.TransportState;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.Required;
 
 /** What the ring is carried by. */
 @Component(service = TransportCommands.class)
@@ -39,44 +33,18 @@ public final class TransportCommands {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterRing ring;
+    private final Services services;
+    private final Duration timeout;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ActiveConfiguration configuration;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable RingControl control;
-
-    private final BundleContext context;
-    private Duration timeout = TIMEOUT;
-
-    /** Looks at the services of the framework it is in. */
+    /** Called by the component runtime. */
     @Activate
     public TransportCommands(BundleContext context) {
-        this.context = context;
+        this(context, TIMEOUT);
     }
 
-    /** Uses the given services, and waits for a switch for the given time. */
-    TransportCommands(
-            BundleContext context,
-            ClusterRing ring,
-            RingControl control,
-            ActiveConfiguration configuration,
-            Duration timeout) {
-        this(context);
-        this.ring = ring;
-        this.control = control;
-        this.configuration = configuration;
+    /** Waits for a switch for the given time. */
+    TransportCommands(BundleContext context, Duration timeout) {
+        this.services = new Services(context);
         this.timeout = timeout;
     }
 
@@ -86,7 +54,7 @@ public final class TransportCommands {
         var used = used();
         var found = new ArrayList<TransportState>();
         try {
-            var references = context.getAllServiceReferences(TRANSPORTS, "(" + NAME + "=*)");
+            var references = services.context().getAllServiceReferences(TRANSPORTS, "(" + NAME + "=*)");
             for (var reference : references == null ? new ServiceReference<?>[0] : references) {
                 var bundle = reference.getBundle();
                 for (var name : names(reference)) {
@@ -115,7 +83,7 @@ public final class TransportCommands {
         if (list().stream().noneMatch(transport -> transport.name().equals(name))) {
             throw new CommandFailedException("transport " + name + " is not installed; see transport:list");
         }
-        var before = Required.service(configuration, "configuration")
+        var before = services.require(ActiveConfiguration.class, "configuration")
                 .cluster()
                 .totem()
                 .transport();
@@ -148,11 +116,11 @@ public final class TransportCommands {
     private Optional<String> problem(String name) throws CommandFailedException {
         return name.equals(used())
                 ? Optional.empty()
-                : Required.service(control, "built-in ring").checkTransport(name);
+                : services.require(RingControl.class, "built-in ring").checkTransport(name);
     }
 
     private void write(String name, String otherwise) throws CommandFailedException {
-        var active = Required.service(configuration, "configuration");
+        var active = services.require(ActiveConfiguration.class, "configuration");
         if (active.isOnTrial()) {
             throw new CommandFailedException(
                     "a change of corosync.conf awaits confirmation; confirm or revert it first");
@@ -170,7 +138,7 @@ public final class TransportCommands {
     }
 
     private String used() throws CommandFailedException {
-        return Required.service(ring, "ring").status().transport().orElse("none");
+        return services.require(ClusterRing.class, "ring").status().transport().orElse("none");
     }
 
     private static void pause() throws CommandFailedException {

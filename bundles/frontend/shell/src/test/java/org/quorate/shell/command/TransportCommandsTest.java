@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.osgi.framework.Version;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingId;
 import org.quorate.ring.RingPhase;
@@ -72,8 +74,15 @@ class TransportCommandsTest {
             case "isOnTrial" -> false;
             default -> replace((String) arguments[0]);
         });
-        var context = fake(BundleContext.class, (_, _, _) -> new ServiceReference<?>[] {service});
-        return new TransportCommands(context, () -> status, control, configuration, Duration.ZERO);
+        ClusterRing ring = () -> status;
+        var services =
+                Map.of(ClusterRing.class, ring, RingControl.class, control, ActiveConfiguration.class, configuration);
+        var context = fake(BundleContext.class, (_, method, arguments) -> switch (method.getName()) {
+            case "getServiceReference" -> fake(ServiceReference.class, (_, _, _) -> services.get(arguments[0]));
+            case "getService" -> ((ServiceReference<?>) arguments[0]).getProperty("service");
+            default -> new ServiceReference<?>[] {service};
+        });
+        return new TransportCommands(context, Duration.ZERO);
     }
 
     private boolean replace(String text) throws ConfigurationException {
