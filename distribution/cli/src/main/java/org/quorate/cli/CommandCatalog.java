@@ -135,7 +135,7 @@ public final class CommandCatalog {
             return WITH_VERBS.contains(name) ? BranchModel.withVerbs(model, Branch.of(catalog, name)) : model;
         }
         return switch (name) {
-            case "pvecm" -> PvecmProgram.group().model();
+            case "pvecm" -> PvecmProgram.group(catalog).model();
             case "pvesh" -> PveshProgram.group().model();
             case "pveum" -> PveumProgram.group(catalog).model();
             default ->

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.cli.client.PvecmCatalog;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.tree.Catalog;
@@ -13,8 +14,9 @@ import org.quorate.operations.declaration.CommandSyntax;
 class CommandCatalogTest {
     @Test
     void theListOfCommandsIsThatOfTheFullModel() throws StartException {
-        assertThat(PvecmProgram.group().help())
-                .isEqualTo(Commands.help(PvecmProgram.group().model()));
+        assertThat(PvecmProgram.group(PvecmCatalog.CATALOG).help())
+                .isEqualTo(
+                        Commands.help(PvecmProgram.group(PvecmCatalog.CATALOG).model()));
     }
 
     @Test

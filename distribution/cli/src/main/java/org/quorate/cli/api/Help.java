@@ -11,7 +11,6 @@ import org.quorate.launcher.StartException;
 import org.quorate.operations.declaration.CommandSyntax;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Builds the picocli models from which help, man pages and completion are generated. */
 final class Help {
@@ -39,8 +38,10 @@ final class Help {
         var spec = command(syntax.summary());
         spec.usageMessage().description(syntax.description().lines().skip(1).toArray(String[]::new));
         syntax.operands()
-                .forEach(operand -> addArgument(spec, operand.label(), operand.required(), operand.description()));
-        syntax.options().forEach(option -> addOption(spec, option.name(), option.label(), option.description()));
+                .forEach(operand ->
+                        Commands.addOperand(spec, operand.label(), operand.required(), operand.description()));
+        syntax.options()
+                .forEach(option -> Commands.addOption(spec, option.name(), option.label(), option.description()));
         return withCommonOptions(spec);
     }
 
@@ -50,34 +51,18 @@ final class Help {
         return spec;
     }
 
-    static void addArgument(CommandSpec spec, String label, boolean required, String description) {
-        spec.addPositional(PositionalParamSpec.builder()
-                .index(String.valueOf(spec.positionalParameters().size()))
-                .paramLabel(label)
-                .arity(required ? "1" : "0..1")
-                .required(required)
-                .description(description)
-                .build());
-    }
-
-    /** Adds an option; an empty label means that it takes no value. */
-    static void addOption(CommandSpec spec, String name, String label, String description) {
-        var option = OptionSpec.builder("--" + name).description(description);
-        spec.addOption((label.isEmpty() ? option : option.type(String.class).paramLabel(label)).build());
-    }
-
     static CommandSpec withCommonOptions(CommandSpec spec) {
-        addOption(spec, "home", "DIR", "Home directory of the node. Default: $QUORATE_HOME.");
+        Commands.addOption(spec, "home", "DIR", "Home directory of the node. Default: $QUORATE_HOME.");
         spec.addOption(OptionSpec.builder("--output-format")
                 .type(String.class)
                 .paramLabel("FORMAT")
                 .completionCandidates(Output.FORMATS)
                 .description("text (default), json, json-pretty or yaml.")
                 .build());
-        addOption(spec, "json", "", "The same as --output-format json.");
-        addOption(spec, "noborder", "", "Print tables without borders.");
-        addOption(spec, "noheader", "", "Print tables without the header.");
-        addOption(spec, "quiet", "", "Do not print the result.");
+        Commands.addOption(spec, "json", "", "The same as --output-format json.");
+        Commands.addOption(spec, "noborder", "", "Print tables without borders.");
+        Commands.addOption(spec, "noheader", "", "Print tables without the header.");
+        Commands.addOption(spec, "quiet", "", "Do not print the result.");
         return spec;
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.cli.options.CommandGroup;
+import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -36,8 +37,8 @@ public final class PveshProgram {
                         "List the paths below PATH, with the flags D (has children), r (get), w (set), c (create) and d (delete).",
                         false));
         var usage = command("Show the commands and parameters of PATH.", true);
-        Help.addOption(usage, "verbose", "", "Describe every parameter.");
-        Help.addOption(usage, "command", "COMMAND", "Show only get, create, set or delete.");
+        Commands.addOption(usage, "verbose", "", "Describe every parameter.");
+        Commands.addOption(usage, "command", "COMMAND", "Show only get, create, set or delete.");
         commands.put("usage", usage);
         return new CommandGroup(
                 NAME,
@@ -49,7 +50,7 @@ public final class PveshProgram {
 
     private static CommandSpec command(String summary, boolean needsPath) {
         var spec = Help.command(summary);
-        Help.addArgument(spec, "PATH", needsPath, "An API path, such as /cluster/status.");
+        Commands.addOperand(spec, "PATH", needsPath, "An API path, such as /cluster/status.");
         return Help.withCommonOptions(spec);
     }
 

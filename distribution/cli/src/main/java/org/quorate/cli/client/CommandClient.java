@@ -24,6 +24,8 @@ import org.quorate.shell.wire.SecretInput;
 /** Runs one command in the shell of a node. */
 public final class CommandClient {
     private static final int CHUNK_BYTES = 32 * 1024;
+    private static final OutputStream OUT = new FileOutputStream(FileDescriptor.out);
+    private static final OutputStream ERR = new FileOutputStream(FileDescriptor.err);
 
     private CommandClient() {}
 
@@ -55,19 +57,31 @@ public final class CommandClient {
      */
     public static int run(Path home, String command, InputStream input, OutputStream output, OutputStream errors)
             throws StartException {
-        return run(home, Hello.command(command), () -> input, output, errors);
+        return run(home, Hello.command(command), true, () -> input, output, errors);
     }
 
     /** Runs a shell command on the streams of this process. Standard input is read only if the command reads it. */
     public static int call(Path home, String command, List<String> arguments, boolean json) throws StartException {
-        var hello = Hello.command(statement(command, arguments, json))
-                .with(Boolean.getBoolean("quorate.terminal") ? Hello.Input.TERMINAL : Hello.Input.ON_REQUEST);
-        return run(
-                home,
-                hello,
-                () -> standardInput(command + " " + String.join(" ", arguments)),
-                new FileOutputStream(FileDescriptor.out),
-                new FileOutputStream(FileDescriptor.err));
+        var hello = hello(statement(command, arguments, json), Hello.Input.ON_REQUEST);
+        return run(home, hello, false, () -> standardInput(command + " " + String.join(" ", arguments)), OUT, ERR);
+    }
+
+    /** Runs a statement and prints its output. The input is sent at once, because a node before 0.3.0 does not request it. */
+    static int runWithInput(Path home, String statement, InputStream input) throws StartException {
+        return run(home, hello(statement, Hello.Input.AT_ONCE), true, () -> input, OUT, ERR);
+    }
+
+    /** Runs a statement that reads no input, except for the answer to a question, and prints its output. */
+    static int runWithoutInput(Path home, String statement, boolean mayAsk) throws StartException {
+        return mayAsk
+                ? run(home, hello(statement, Hello.Input.ON_REQUEST), false, () -> System.in, OUT, ERR)
+                : run(home, statement, InputStream.nullInputStream(), OUT, ERR);
+    }
+
+    /** At a terminal, the node can ask questions. */
+    private static Hello hello(String statement, Hello.Input withoutTerminal) {
+        return Hello.command(statement)
+                .with(Boolean.getBoolean("quorate.terminal") ? Hello.Input.TERMINAL : withoutTerminal);
     }
 
     /** Returns the statement that runs a shell command with exactly these arguments. */
@@ -96,11 +110,12 @@ public final class CommandClient {
         InputStream open() throws StartException;
     }
 
-    private static int run(Path home, Hello hello, Source input, OutputStream output, OutputStream errors)
+    private static int run(
+            Path home, Hello hello, boolean atOnce, Source input, OutputStream output, OutputStream errors)
             throws StartException {
         try (FrameChannel channel = NodeSocket.connect(home)) {
             channel.write(hello.bySystemUser().frame());
-            if (hello.input() == Hello.Input.AT_ONCE) {
+            if (atOnce) {
                 startForwarding(input.open(), channel);
             }
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {
@@ -110,7 +125,11 @@ public final class CommandClient {
                     case EXIT -> {
                         return frame.get().reader().getInt();
                     }
-                    case STDIN -> startForwarding(input.open(), channel);
+                    case STDIN -> {
+                        if (!atOnce) {
+                            startForwarding(input.open(), channel);
+                        }
+                    }
                     case HELLO, WINDOW ->
                         throw new IOException("unexpected " + frame.get().type());
                 }

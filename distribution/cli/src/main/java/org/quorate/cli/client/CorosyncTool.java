@@ -2,12 +2,10 @@ package org.quorate.cli.client;
 
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 
@@ -36,15 +34,8 @@ public final class CorosyncTool {
         }
         try {
             var request = Request.of(name, words);
-            if (name.equals("corosync-quorumtool")) {
-                QuorumQuestion.confirmTool(request.home(), words);
-            }
-            return CommandClient.run(
-                    request.home(),
-                    request.command(),
-                    new FileInputStream(FileDescriptor.in),
-                    new FileOutputStream(FileDescriptor.out),
-                    new FileOutputStream(FileDescriptor.err));
+            return CommandClient.runWithInput(
+                    request.home(), request.command(), new FileInputStream(FileDescriptor.in));
         } catch (StartException e) {
             throw new StartException(StartException.ENVIRONMENT, e.lines());
         }
@@ -79,12 +70,11 @@ public final class CorosyncTool {
                     rest.set(i, Path.of(rest.get(i)).toAbsolutePath().toString()); // the node has another folder
                 }
             }
+            var statement = new ShellCommand(name, name);
             for (var text : rest) {
-                if (text.contains("'")) {
-                    throw StartException.usage(name + ": an argument must not contain a single quote: " + text);
-                }
+                statement.argument(text);
             }
-            var command = name + rest.stream().map(text -> " '" + text + "'").collect(Collectors.joining());
+            var command = statement.toString();
             return new Request(NodeSocket.home(name, home), json ? CommandClient.json(command) : command);
         }
 

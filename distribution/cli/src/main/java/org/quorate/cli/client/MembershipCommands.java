@@ -1,30 +1,16 @@
 package org.quorate.cli.client;
 
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.quorate.cli.netcheck.LinkCheck;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.Request;
-import org.quorate.provisioning.RequestCodec;
 import org.quorate.provisioning.operation.Provisioner;
 
 /** The {@code pvecm} commands that change the cluster membership of this node: create, add, leave and the hidden worker. */
 final class MembershipCommands {
     private MembershipCommands() {}
-
-    /** Creates the picocli command; empty for any other name. */
-    static Optional<Callable<Integer>> command(String name) {
-        return switch (name) {
-            case "create" -> Optional.of(new CreateCommand());
-            case "add" -> Optional.of(new JoinCommand());
-            case "leave" -> Optional.of(new LeaveCommand());
-            case RequestCodec.WORKER_COMMAND -> Optional.of(new WorkerCommand());
-            default -> Optional.empty();
-        };
-    }
 
     /** Executes a request for the node in the selected home, prints the outcome, and returns the exit code. */
     static int execute(Request request, PvecmOptions options, Progress progress) throws StartException {

@@ -12,7 +12,16 @@ final class PvecmFlags {
 
     /** These never consume the next argument, so that {@code expected --json 1} sets one vote. */
     private static final Set<String> QUORATE_FLAGS = Set.of(
-            "dry-run", "help", "json", "keep-guests", "long", "multicast", "no-password-login", "verbose", "yes");
+            "dry-run",
+            "help",
+            "json",
+            "keep-guests",
+            "long",
+            "multicast",
+            "no-password-login",
+            "verbose",
+            "without-device",
+            "yes");
 
     private static final Set<String> ON = Set.of("1", "yes", "true");
     private static final Set<String> OFF = Set.of("0", "no", "false");

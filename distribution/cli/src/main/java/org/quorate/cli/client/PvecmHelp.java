@@ -2,6 +2,7 @@ package org.quorate.cli.client;
 
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.cli.Distribution;
 import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ final class PvecmHelp implements Callable<Integer> {
         if (command != null) {
             return Commands.help(Commands.model("pvecm " + command, PvecmProgram.command(command)));
         }
-        var group = PvecmProgram.group();
+        var group = PvecmProgram.group(Distribution.catalog());
         return verbose ? group.fullHelp() : group.help();
     }
 }

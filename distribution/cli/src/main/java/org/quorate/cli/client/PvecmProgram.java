@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.quorate.cli.Distribution;
 import org.quorate.cli.netcheck.NetcheckCommand;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.RequestCodec;
 import org.quorate.provisioning.operation.LinkAddresses;
 
 /** Dispatches {@code pvecm}. Exit code 2 means "not quorate", so every error has exit code 1. */
@@ -52,7 +55,8 @@ public final class PvecmProgram {
                     new ArrayList<>(new LegacyOptions(LinkAddresses.system(), System.err::println).normalized(given));
             int index = commandIndex(arguments);
             if (index < 0) {
-                System.out.print(arguments.contains("--verbose") ? group().fullHelp() : group().help());
+                var group = group(Distribution.catalog());
+                System.out.print(arguments.contains("--verbose") ? group.fullHelp() : group.help());
                 return arguments.contains("--help") ? 0 : StartException.ENVIRONMENT;
             }
             var name = arguments.remove(index);
@@ -67,10 +71,14 @@ public final class PvecmProgram {
     }
 
     /** Returns all commands, for help, man pages and completion. */
-    public static CommandGroup group() throws StartException {
+    public static CommandGroup group(Catalog catalog) throws StartException {
         var commands = new LinkedHashMap<String, Object>();
         for (var name : NAMES) {
-            commands.put(name, command(name));
+            commands.put(
+                    name,
+                    DeclaredRemoteCommand.NAMES.contains(name)
+                            ? new DeclaredRemoteCommand(catalog, name)
+                            : command(name));
         }
         return new CommandGroup(
                 "pvecm",
@@ -82,17 +90,16 @@ public final class PvecmProgram {
 
     /** Creates one command. Unlike a table, the switch initializes only the class of that command. */
     static Callable<Integer> command(String name) throws StartException {
+        if (DeclaredRemoteCommand.NAMES.contains(name)) {
+            return new DeclaredRemoteCommand(Distribution.catalog(), name);
+        }
         return switch (name) {
-            case "status" -> new QueryCommands.Status();
-            case "nodes" -> new QueryCommands.Nodes();
-            case "explain" -> new QueryCommands.Explain();
+            case "create" -> new CreateCommand();
+            case "add" -> new JoinCommand();
+            case "leave" -> new LeaveCommand();
+            case RequestCodec.WORKER_COMMAND -> new WorkerCommand();
             case "config" -> new ConfigCommand();
-            case NETCHECK -> new QueryCommands.Netcheck();
-            case "expected" -> new UpdateCommands.Expected();
-            case "token" -> new UpdateCommands.Token();
-            case "addnode" -> new UpdateCommands.AddNode();
-            case "delnode" -> new UpdateCommands.DeleteNode();
-            case "updatecerts" -> new UpdateCommands.UpdateCertificates();
+            case NETCHECK -> new MemberNetcheckCommand();
 
             case "import" -> new ImportProgram();
             case "sshkeys" -> new SshKeysProgram();
@@ -104,9 +111,7 @@ public final class PvecmProgram {
             case "apiver" -> new ApiVersionCommand();
             case "help" -> new PvecmHelp();
             default ->
-                MembershipCommands.command(name)
-                        .orElseThrow(() -> StartException.usage(
-                                "pvecm: unknown command " + name + "; 'pvecm help' lists the commands"));
+                throw StartException.usage("pvecm: unknown command " + name + "; 'pvecm help' lists the commands");
         };
     }
 

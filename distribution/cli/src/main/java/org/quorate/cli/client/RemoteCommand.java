@@ -1,8 +1,5 @@
 package org.quorate.cli.client;
 
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.InputStream;
 import java.util.concurrent.Callable;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Mixin;
@@ -29,20 +26,9 @@ abstract class RemoteCommand implements Callable<Integer> {
         return false;
     }
 
-    private String confirmedCommandLine() throws StartException {
-        var statement = shellCommand().toString();
-        var confirmed = QuorumQuestion.confirmed(common.home(), statement);
-        return common.json() ? CommandClient.json(confirmed) : confirmed;
-    }
-
     @Override
     public final Integer call() throws StartException {
-        var command = asksFirst() ? confirmedCommandLine() : commandLine();
-        return CommandClient.run(
-                common.home(),
-                command,
-                InputStream.nullInputStream(),
-                new FileOutputStream(FileDescriptor.out),
-                new FileOutputStream(FileDescriptor.err));
+        var command = commandLine();
+        return CommandClient.runWithoutInput(common.home(), command, asksFirst());
     }
 }

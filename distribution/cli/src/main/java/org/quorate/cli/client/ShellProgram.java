@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.HomeOption;
@@ -37,24 +36,18 @@ public final class ShellProgram implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         var home = HomeOption.resolve("quorate shell", givenHome);
-        var command = commandText == null
-                ? Optional.<String>empty()
-                : Optional.of(QuorumQuestion.confirmed(home, commandText));
+        if (commandText != null) {
+            var statement = json ? CommandClient.json(commandText) : commandText;
+            return CommandClient.runWithInput(home, statement, CommandClient.standardInput(commandText));
+        }
         if (json) {
-            command = Optional.of(CommandClient.json(command.orElseThrow(() ->
-                    StartException.usage("quorate shell: --json requires -c; inside the shell, use json (COMMAND)"))));
+            throw StartException.usage("quorate shell: --json requires -c; inside the shell, use json (COMMAND)");
         }
         var input = new FileInputStream(FileDescriptor.in);
-        var output = new FileOutputStream(FileDescriptor.out);
-        var errors = new FileOutputStream(FileDescriptor.err);
-        if (command.isPresent()) {
-            return CommandClient.run(
-                    home, command.get(), CommandClient.standardInput(String.valueOf(commandText)), output, errors);
-        }
         if (Boolean.getBoolean("quorate.terminal")) {
-            return PromptClient.run(home, input, output);
+            return PromptClient.run(home, input, new FileOutputStream(FileDescriptor.out));
         }
-        return CommandClient.run(home, script(input), InputStream.nullInputStream(), output, errors);
+        return CommandClient.runWithoutInput(home, script(input), false);
     }
 
     private static String script(InputStream input) throws StartException {

@@ -24,11 +24,6 @@ final class TerminalPrompts implements Prompts {
         return console != null && console.isTerminal() ? console : null;
     }
 
-    /** Returns whether standard input and standard output are both a terminal. */
-    static boolean hasTerminal() {
-        return terminal() != null;
-    }
-
     /** Asks a question. Any answer but yes, and the end of the input, count as no. */
     boolean confirm(String question) throws IOException {
         var prompt = question + " (yes/no) ";

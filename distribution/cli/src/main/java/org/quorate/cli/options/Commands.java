@@ -6,7 +6,9 @@ import java.util.concurrent.Callable;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
 /** Parses and runs picocli commands with the conventions that all Quorate programs share. */
@@ -40,6 +42,9 @@ public final class Commands {
                 .setUsageHelpLongOptionsMaxWidth(OPTION_COLUMN_WIDTH)
                 .registerConverter(
                         Path.class, text -> Path.of(text).toAbsolutePath().normalize());
+        if (command instanceof CommandLine.IModelTransformer declared) {
+            declared.transform(line.getCommandSpec());
+        }
         line.getCommandSpec()
                 .addOption(OptionSpec.builder("--help")
                         .usageHelp(true)
@@ -49,6 +54,23 @@ public final class Commands {
                 .sortOptions(false)
                 .sortSynopsis(false);
         return line;
+    }
+
+    /** Adds an operand after those that the command has. */
+    public static void addOperand(CommandSpec spec, String label, boolean required, String description) {
+        spec.addPositional(PositionalParamSpec.builder()
+                .index(String.valueOf(spec.positionalParameters().size()))
+                .paramLabel(label)
+                .arity(required ? "1" : "0..1")
+                .required(required)
+                .description(description)
+                .build());
+    }
+
+    /** Adds an option; an empty label means that it takes no value. */
+    public static void addOption(CommandSpec spec, String name, String label, String description) {
+        var option = OptionSpec.builder("--" + name).description(description);
+        spec.addOption((label.isEmpty() ? option : option.type(String.class).paramLabel(label)).build());
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -23,9 +24,25 @@ import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
 
-class CommandClientTest {
+class CommandClientTest extends PvecmCatalog {
     @TempDir
     Path home;
+
+    @Test
+    void atATerminalTheNodeMayAsk() throws Exception {
+        System.setProperty("quorate.terminal", "true");
+        try (var server = listen()) {
+            var hello = CompletableFuture.supplyAsync(() -> serve(server, true));
+            CommandClient.runWithInput(home, "quorum:expected 1", InputStream.nullInputStream());
+            assertThat(hello.get().input()).isEqualTo(Hello.Input.TERMINAL);
+
+            hello = CompletableFuture.supplyAsync(() -> serve(server, true));
+            CommandClient.runWithoutInput(home, "pvecm:expected 1", true);
+            assertThat(hello.get().input()).isEqualTo(Hello.Input.TERMINAL);
+        } finally {
+            System.clearProperty("quorate.terminal");
+        }
+    }
 
     @Test
     void theAnswerIsWhatTheNodeWroteAndItsExitCode() throws Exception {

@@ -11,7 +11,7 @@ import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.operation.LinkAddresses;
 
-class PvecmProgramTest {
+class PvecmProgramTest extends PvecmCatalog {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -47,7 +47,7 @@ class PvecmProgramTest {
                 "help ad | 1 | unknown command ad; 'pvecm help'",
                 "status --force | 1 | unknown option --force",
                 "status n1 | 1 | unexpected n1",
-                "delnode | 1 | NODE is missing",
+                "delnode | 1 | NAME is missing",
                 "delnode a'b | 1 | must not contain a single quote",
                 "config try f | 1 | must be plan, apply, confirm, revert or status",
                 "config apply | 1 | FILE is missing",
@@ -63,6 +63,16 @@ class PvecmProgramTest {
                 .isInstanceOfSatisfying(
                         StartException.class, e -> assertThat(e.exitCode()).isEqualTo(code))
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "--yes 1, false"})
+    void yesOnlySuppressesTheQuestion(String given, boolean asks) throws StartException {
+        var command =
+                Commands.parse("pvecm", new DeclaredRemoteCommand(CATALOG, "expected"), List.of(given.split(" ")));
+
+        assertThat(command.asksFirst()).isEqualTo(asks);
+        assertThat(command.commandLine()).isEqualTo("pvecm:expected '1'");
     }
 
     @Test
