@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.operations.declaration.Declaration;
 import org.quorate.operations.declaration.Rule;
-import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
 /** Reads the declaration of a Jakarta REST resource method. */
@@ -29,7 +28,7 @@ final class ResourceDeclarations {
                 add(parameter, parameter.getType(), parameters);
             }
         }
-        return new Declaration(parameters, Optional.ofNullable(method.getAnnotation(Allowed.class)), false, false);
+        return new Declaration(parameters, Declaration.Access.of(method.getDeclaringClass(), method), false, false);
     }
 
     private static void add(AnnotatedElement element, Class<?> type, Map<String, Rule> parameters) {

@@ -1,5 +1,7 @@
 package org.quorate.pve.edit;
 
+import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
@@ -66,6 +68,19 @@ public final class ConfigFiles {
                 file,
                 digest,
                 content -> edit.apply(SectionFile.parse(file, syntax, content)).bytes());
+    }
+
+    /** Writes a password file, or removes it if the text is empty. {@code refusal} turns the reason of a failure into its message. */
+    public void storeSecret(String file, String text, UnaryOperator<String> refusal) throws InterruptedException {
+        try {
+            if (!text.isEmpty()) {
+                tree.update(file, _ -> text.getBytes(StandardCharsets.UTF_8));
+            } else if (tree.has(file)) {
+                ClusterTree.await(tree.delete(file));
+            }
+        } catch (TreeException e) {
+            throw OperationException.conflict(refusal.apply(String.valueOf(e.getMessage())));
+        }
     }
 
     /**

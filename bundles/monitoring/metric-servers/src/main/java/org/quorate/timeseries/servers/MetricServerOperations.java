@@ -1,7 +1,5 @@
 package org.quorate.timeseries.servers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -23,7 +21,6 @@ import org.quorate.spi.operation.Subpaths;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
 /** Defines the Graphite and InfluxDB servers that receive measurements. */
 @Component
@@ -34,8 +31,12 @@ public final class MetricServerOperations implements OperationProvider {
     private static final String ID_RULE = "up to 64 letters, digits, '_', '.' and '-', starting with a letter or digit";
     private static final String TOKENS = "priv/metricserver";
 
-    private final ClusterTree tree;
     private final ConfigFiles files;
+
+    /** The server that a call names. */
+    public record ServerId(
+            @Field(value = "id of the metric server", pattern = ID, rule = ID_RULE)
+            String id) {}
 
     /** The token of a server, and the keys of its section. */
     public record ServerKeys(
@@ -69,7 +70,6 @@ public final class MetricServerOperations implements OperationProvider {
     /** Creates the operations. */
     @Activate
     public MetricServerOperations(@Reference ClusterTree tree) {
-        this.tree = tree;
         this.files = new ConfigFiles(tree);
     }
 
@@ -92,9 +92,8 @@ public final class MetricServerOperations implements OperationProvider {
     @Route("GET /cluster/metrics/server/{id}")
     @Command("metrics server show {id}")
     @Allowed(AUDIT)
-    public MetricServers.Server server(
-            @Field(value = "id of the metric server", pattern = ID, rule = ID_RULE) String id) {
-        return new MetricServers(files.read(MetricServers.FILE)).get(id);
+    public MetricServers.Server server(ServerId server) {
+        return new MetricServers(files.read(MetricServers.FILE)).get(server.id);
     }
 
     @Operation("Add a Graphite or InfluxDB server that receives measurements.")
@@ -102,7 +101,7 @@ public final class MetricServerOperations implements OperationProvider {
     @Command("metrics server add {id} {type}")
     @Allowed(MODIFY)
     public void create(
-            @Field(value = "id of the metric server", pattern = ID, rule = ID_RULE) String id,
+            ServerId server,
             @Field(value = "type of the server", pattern = "graphite|influxdb", rule = "graphite or influxdb")
                     String type,
             ServerKeys keys,
@@ -112,9 +111,9 @@ public final class MetricServerOperations implements OperationProvider {
         files.update(
                 MetricServers.FILE,
                 digest,
-                content -> new MetricServers(content).created(id, type, keys.others.values()));
+                content -> new MetricServers(content).created(server.id, type, keys.others.values()));
         if (keys.token != null) {
-            storeToken(id, keys.token);
+            storeToken(server.id, keys.token);
         }
     }
 
@@ -122,22 +121,18 @@ public final class MetricServerOperations implements OperationProvider {
     @Route("PUT /cluster/metrics/server/{id}")
     @Command("metrics server set {id}")
     @Allowed(MODIFY)
-    public void update(
-            @Field(value = "id of the metric server", pattern = ID, rule = ID_RULE) String id,
-            ServerKeys keys,
-            UpdateParameters update)
-            throws InterruptedException {
+    public void update(ServerId server, ServerKeys keys, UpdateParameters update) throws InterruptedException {
         boolean deleteToken = update.deleted().contains("token");
         if (deleteToken && keys.token != null) {
             throw OperationException.invalid("delete", "cannot set and delete 'token' in one request");
         }
         files.update(MetricServers.FILE, update.digest(), content -> {
             var servers = new MetricServers(content);
-            MetricServers.checkToken(servers.get(id).type(), keys.token);
-            return servers.updated(id, keys.others.values(), update);
+            MetricServers.checkToken(servers.get(server.id).type(), keys.token);
+            return servers.updated(server.id, keys.others.values(), update);
         });
         if (deleteToken || keys.token != null) {
-            storeToken(id, keys.token);
+            storeToken(server.id, keys.token);
         }
     }
 
@@ -145,26 +140,17 @@ public final class MetricServerOperations implements OperationProvider {
     @Route("DELETE /cluster/metrics/server/{id}")
     @Command("metrics server remove {id}")
     @Allowed(MODIFY)
-    public void delete(
-            @Field(value = "id of the metric server", pattern = ID, rule = ID_RULE) String id, DigestParameter digest)
-            throws InterruptedException {
-        files.update(MetricServers.FILE, digest, content -> new MetricServers(content).without(id));
-        storeToken(id, null);
+    public void delete(ServerId server, DigestParameter digest) throws InterruptedException {
+        files.update(MetricServers.FILE, digest, content -> new MetricServers(content).without(server.id));
+        storeToken(server.id, null);
     }
 
     /** Writes the token file, or removes it if the token is null. */
     private void storeToken(String id, @Nullable String token) throws InterruptedException {
         var path = TOKENS + "/" + id + ".pw";
-        try {
-            if (token != null) {
-                tree.makeFolders(TOKENS);
-                ClusterTree.await(tree.put(path, (token + "\n").getBytes(UTF_8)));
-            } else if (tree.has(path)) {
-                ClusterTree.await(tree.delete(path));
-            }
-        } catch (TreeException e) {
-            throw OperationException.conflict(
-                    MetricServers.FILE + " was changed, but the token was not: " + e.getMessage() + "; check " + path);
-        }
+        files.storeSecret(
+                path,
+                token == null ? "" : token + "\n",
+                reason -> MetricServers.FILE + " was changed, but the token was not: " + reason + "; check " + path);
     }
 }

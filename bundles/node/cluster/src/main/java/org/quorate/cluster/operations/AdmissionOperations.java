@@ -16,10 +16,8 @@ import org.quorate.access.Caller;
 import org.quorate.access.Invitation;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.JoinTokens.Step;
-import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
-import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.config.NodelistEdit;
@@ -95,7 +93,7 @@ public final class AdmissionOperations implements OperationProvider {
     private ConfigReplies.JoinFiles invite(String node, Newcomer newcomer) throws InterruptedException {
         try {
             var key = key();
-            return files(nodes().invite(newcomer.entry(node)), key);
+            return files(services.nodes().invite(newcomer.entry(node)), key);
         } catch (ConfigurationException e) {
             throw refused(e);
         } catch (IllegalArgumentException e) {
@@ -154,7 +152,7 @@ public final class AdmissionOperations implements OperationProvider {
         }
         try {
             var key = key();
-            return files(nodes().expect(node), key);
+            return files(services.nodes().expect(node), key);
         } catch (ConfigurationException e) {
             throw refused(e);
         }
@@ -162,7 +160,7 @@ public final class AdmissionOperations implements OperationProvider {
 
     /** Returns whether a node was invited, and has neither confirmed nor become a member. */
     private boolean isJoining(String node) {
-        return NodelistEdit.ends(configuration().cluster().document()).containsKey(node)
+        return NodelistEdit.ends(services.configuration().cluster().document()).containsKey(node)
                 && services.quorum().status().nodes().stream()
                         .noneMatch(member -> member.name().equals(node));
     }
@@ -173,7 +171,7 @@ public final class AdmissionOperations implements OperationProvider {
     public ConfigReplies.JoinCheck check(
             @Field(value = "node name", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node,
             Newcomer newcomer) {
-        var name = configuration().members().local().name();
+        var name = services.configuration().members().local().name();
         long time = System.currentTimeMillis();
         var problems = problems(newcomer.entry(node));
         var check = services.find(NetworkCheck.class).orElse(null);
@@ -197,7 +195,7 @@ public final class AdmissionOperations implements OperationProvider {
 
     private List<String> problems(NodeEntry entry) {
         try {
-            nodes().check(entry);
+            services.nodes().check(entry);
             return List.of();
         } catch (ConfigurationException e) {
             return e.problems().stream().map(Problem::toString).toList();
@@ -215,17 +213,10 @@ public final class AdmissionOperations implements OperationProvider {
 
     private String key() throws ConfigurationException {
         var key = AuthKey.read(
-                configuration().cluster(), services.core(NodeHome.class, "home").configFile());
+                services.configuration().cluster(),
+                services.core(NodeHome.class, "home").configFile());
         return key.map(present -> new String(present.bytes(), StandardCharsets.ISO_8859_1))
                 .orElse("");
-    }
-
-    private ClusterNodes nodes() {
-        return services.ofMember(ClusterNodes.class, "cluster file system", OperationException.Kind.MISSING);
-    }
-
-    private ActiveConfiguration configuration() {
-        return services.ofMember(ActiveConfiguration.class, "configuration", OperationException.Kind.MISSING);
     }
 
     private JoinTokens tokens() {

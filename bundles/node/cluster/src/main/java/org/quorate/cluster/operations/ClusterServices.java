@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.ClusterNodes;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.QuorumWarning;
@@ -35,6 +36,14 @@ record ClusterServices(Demands demands) {
 
     <T> T ofFeature(Class<T> type, String feature) {
         return find(type).orElseThrow(() -> OperationException.unavailable(feature));
+    }
+
+    ClusterNodes nodes() {
+        return ofMember(ClusterNodes.class, "cluster file system", OperationException.Kind.MISSING);
+    }
+
+    ActiveConfiguration configuration() {
+        return ofMember(ActiveConfiguration.class, "configuration", OperationException.Kind.MISSING);
     }
 
     Quorum quorum() {

@@ -8,8 +8,6 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
 import org.quorate.access.Invitation;
 import org.quorate.access.JoinTokens.Step;
-import org.quorate.config.ActiveConfiguration;
-import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.node.demand.Demands;
@@ -69,7 +67,8 @@ public final class NodelistOperations implements OperationProvider {
         }
         try {
             var entry = new NodeEntry(nodeid.orElse(0), name, votes, addresses, 0);
-            var cluster = force ? nodes().addAgain(entry) : nodes().add(entry);
+            var cluster =
+                    force ? services.nodes().addAgain(entry) : services.nodes().add(entry);
             var added = cluster.nodes().stream()
                     .filter(node -> node.name().equals(name))
                     .findFirst()
@@ -87,7 +86,7 @@ public final class NodelistOperations implements OperationProvider {
     @Allowed("Sys.Audit")
     public ConfigReplies.RemovalImpact impact(
             @Field(value = "node name", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node) {
-        if (configuration().cluster().nodes().stream()
+        if (services.configuration().cluster().nodes().stream()
                 .noneMatch(known -> known.name().equals(node))) {
             throw OperationException.notFound("node '" + node + "'");
         }
@@ -110,7 +109,7 @@ public final class NodelistOperations implements OperationProvider {
             @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException, ConfigurationException, InterruptedException {
         services.confirm(context, yes, advisor -> advisor.ofRemoving(name));
-        nodes().remove(name);
+        services.nodes().remove(name);
     }
 
     @Operation(
@@ -122,15 +121,15 @@ public final class NodelistOperations implements OperationProvider {
             @Field(value = "node name", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE) String node)
             throws InterruptedException {
         // A removal can fail after it has taken effect, so the names are read first.
-        var names = configuration().cluster().nodes().stream()
+        var names = services.configuration().cluster().nodes().stream()
                 .map(known -> known.name())
                 .toList();
         try {
             if (caller instanceof Joiner joiner) {
                 joiner.use(Step.CANCEL);
-                nodes().takeBack(node);
+                services.nodes().takeBack(node);
             } else {
-                nodes().remove(node);
+                services.nodes().remove(node);
             }
         } catch (ConfigurationException e) {
             if (!(caller instanceof Joiner) && !names.contains(node)) {
@@ -141,13 +140,5 @@ public final class NodelistOperations implements OperationProvider {
             }
             throw AdmissionOperations.refused(e);
         }
-    }
-
-    private ClusterNodes nodes() {
-        return services.ofMember(ClusterNodes.class, "cluster file system", OperationException.Kind.MISSING);
-    }
-
-    private ActiveConfiguration configuration() {
-        return services.ofMember(ActiveConfiguration.class, "configuration", OperationException.Kind.MISSING);
     }
 }

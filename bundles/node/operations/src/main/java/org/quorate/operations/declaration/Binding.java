@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
 import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.Lenient;
+import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
-import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
 /** An operation with the defaults, fixed values and view of one route or command. Immutable. */
@@ -42,17 +42,18 @@ public final class Binding {
     private final Declaration declaration;
 
     Binding(
+            Class<?> provider,
             Method method,
-            String description,
-            Optional<View> view,
+            String viewName,
             String[] defaults,
             String[] constants,
             boolean onNode,
             boolean command) {
         this.method = method;
-        this.description = description;
-        this.view = view;
-        signature = new Signature(method, command);
+        description = Inheritance.expand(
+                provider, method.getAnnotation(Operation.class).value().strip());
+        view = viewName.isEmpty() ? Optional.empty() : Optional.of(View.find(provider, viewName, method));
+        signature = new Signature(provider, method, command);
         var rules = new LinkedHashMap<>(signature.rules);
         if (onNode) {
             rules.putIfAbsent(
@@ -71,10 +72,7 @@ public final class Binding {
             rules.remove(pair[0]);
         }
         declaration = new Declaration(
-                rules,
-                Optional.ofNullable(method.getAnnotation(Allowed.class)),
-                signature.upload,
-                signature.open.isPresent());
+                rules, Declaration.Access.of(provider, method), signature.upload, signature.open.isPresent());
     }
 
     static Rule declared(Map<String, Rule> rules, String name) {

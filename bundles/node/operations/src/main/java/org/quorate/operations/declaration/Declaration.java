@@ -1,5 +1,6 @@
 package org.quorate.operations.declaration;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +19,23 @@ import org.quorate.spi.rest.Allowed;
  * @param upload whether the method reads the body itself
  * @param open whether the method takes {@link OpenParameters}
  */
-public record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowed, boolean upload, boolean open) {
+public record Declaration(Map<String, Rule> parameters, Optional<Access> allowed, boolean upload, boolean open) {
     /** {@code {name}} or {@code {name.accessor}} in an ACL path. */
     static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}.]+)(?:\\.(\\w+))?}");
 
+    /** The values of {@link Allowed} for one provider. */
+    public record Access(String value, String path) {
+        /** Reads the annotation of a method, if it has one. */
+        public static Optional<Access> of(Class<?> provider, Method method) {
+            return Optional.ofNullable(method.getAnnotation(Allowed.class))
+                    .map(rule -> new Access(
+                            Inheritance.expand(provider, rule.value()), Inheritance.expand(provider, rule.path())));
+        }
+    }
+
     /** Returns whether a caller needs no authentication. */
     public boolean isForWorld() {
-        return allowed.map(Allowed::value).filter(Allowed.WORLD::equals).isPresent();
+        return allowed.map(Access::value).filter(Allowed.WORLD::equals).isPresent();
     }
 
     /** Describes who may call. */
@@ -49,7 +60,7 @@ public record Declaration(Map<String, Rule> parameters, Optional<Allowed> allowe
     }
 
     /** Returns the ACL path. {@code /vms/0100} would miss the entries of guest 100, including {@code NoAccess}. */
-    public String aclPath(Allowed rule, Map<String, List<String>> given) {
+    public String aclPath(Access rule, Map<String, List<String>> given) {
         return PLACEHOLDER.matcher(rule.path()).replaceAll(match -> {
             var declared = parameters.get(match.group(1));
             var values = given.getOrDefault(match.group(1), List.of());

@@ -5,11 +5,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Operation;
-import org.quorate.spi.operation.Placeholders;
 import org.quorate.spi.operation.Route;
 
 /** The routes and commands that the class of an {@link OperationProvider} declares. */
@@ -50,46 +48,28 @@ public record Declarations(List<RouteBinding> routes, List<CommandBinding> comma
                     "must be a public method of a public class, with @Operation and a @Route or @Command");
         }
         method.setAccessible(true);
-        var description = expand(provider, operation.value().strip());
         for (var route : method.getAnnotationsByType(Route.class)) {
-            var text = expand(provider, route.value());
+            var text = Inheritance.expand(provider, route.value());
             routes.add(RouteBinding.parse(
                     text,
                     new Binding(
+                            provider,
                             method,
-                            description,
-                            view(provider, route.view(), method),
+                            route.view(),
                             route.defaults(),
                             route.fixed(),
                             text.contains(" " + RouteBinding.NODE_PREFIX),
                             false)));
         }
         for (var command : method.getAnnotationsByType(Command.class)) {
+            // An empty placeholder leaves a gap.
+            var words = Inheritance.expand(provider, command.value())
+                    .replaceAll(" +", " ")
+                    .strip();
             commands.addAll(CommandBinding.parse(
-                    expand(provider, command.value()),
+                    words,
                     command.prompted(),
-                    new Binding(
-                            method,
-                            description,
-                            view(provider, command.view(), method),
-                            command.defaults(),
-                            command.fixed(),
-                            false,
-                            true)));
+                    new Binding(provider, method, command.view(), command.defaults(), command.fixed(), false, true)));
         }
-    }
-
-    private static Optional<View> view(Class<?> provider, String name, Method operation) {
-        return name.isEmpty() ? Optional.empty() : Optional.of(View.find(provider, name, operation));
-    }
-
-    private static String expand(Class<?> provider, String template) {
-        var placeholders = provider.getAnnotation(Placeholders.class);
-        var text = template;
-        for (var entry : placeholders == null ? new String[0] : placeholders.value()) {
-            var pair = entry.split("=", 2);
-            text = text.replace("$" + pair[0], pair.length > 1 ? pair[1] : "");
-        }
-        return text;
     }
 }

@@ -44,14 +44,15 @@ final class Signature {
     private final List<Source> sources = new ArrayList<>();
     private final boolean command;
 
-    Signature(Method method, boolean command) {
+    Signature(Class<?> provider, Method method, boolean command) {
         this.command = command;
         for (var parameter : method.getParameters()) {
+            var type = Inheritance.resolve(provider, parameter.getParameterizedType());
             sources.add(source(
                     parameter,
                     parameter.isNamePresent() ? parameter.getName() : "",
-                    parameter.getType(),
-                    parameter.getParameterizedType()));
+                    type instanceof Class<?> plain ? plain : parameter.getType(),
+                    type));
         }
     }
 

@@ -1,14 +1,11 @@
 package org.quorate.plugins.command;
 
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.plugin.PluginStatus;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.local.LocalPlugins;
@@ -23,39 +20,30 @@ import org.quorate.spi.rest.Allowed;
 /** Lists the plugins; only those of this node while it lacks the ring or the file system. */
 @Component
 public final class PluginListOperations implements OperationProvider {
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Plugins plugins;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable LocalPlugins local;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeIdentity identity;
+    private final Demands demands;
 
     /** One plugin on one node; see {@link PluginStatus}. */
     public record Row(String name, String node, String version, String state, String source, String detail)
             implements Reply {}
+
+    /** Creates the operations. */
+    @Activate
+    public PluginListOperations(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     @Operation("List the version and state of each plugin on each node.")
     @Route(value = "GET /cluster/plugins", view = "rows")
     @Command("plugin list")
     @Allowed("Sys.Audit")
     public List<PluginStatus> list() {
-        var cluster = plugins;
-        if (cluster != null) {
-            return cluster.list();
+        var cluster = demands.find(Plugins.class);
+        if (cluster.isPresent()) {
+            return cluster.get().list();
         }
-        var node = Optional.ofNullable(identity).map(NodeIdentity::name).orElse("localhost");
-        return Optional.ofNullable(local).orElseThrow(() -> OperationException.unavailable("plugins")).list().stream()
+        var node = demands.find(NodeIdentity.class).map(NodeIdentity::name).orElse("localhost");
+        var local = demands.find(LocalPlugins.class).orElseThrow(() -> OperationException.unavailable("plugins"));
+        return local.list().stream()
                 .map(plugin -> new PluginStatus(
                         plugin.name(),
                         node,

@@ -10,14 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.node.NodeHome;
+import org.quorate.node.demand.Demands;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugin.Plugins;
 import org.quorate.spi.command.CommandFailedException;
@@ -53,23 +50,13 @@ public final class RolloutOperations implements OperationProvider {
     public record Rollout(String type, String plugin, Work work) {}
 
     private final NodeHome home;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Plugins plugins;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Tasks tasks;
+    private final Demands demands;
 
     /** Creates the operations. */
     @Activate
-    public RolloutOperations(@Reference NodeHome home) {
+    public RolloutOperations(@Reference NodeHome home, @Reference Demands demands) {
         this.home = home;
+        this.demands = demands;
     }
 
     @Operation("Install or replace a plugin on all nodes, one node at a time.")
@@ -133,9 +120,9 @@ public final class RolloutOperations implements OperationProvider {
     }
 
     String task(Rollout result, OperationContext context) throws IOException {
-        var service = required(plugins, "plugins");
+        var service = required(Plugins.class, "plugins");
         var user = context.caller().getName();
-        return required(tasks, "tasks")
+        return required(Tasks.class, "tasks")
                 .run(result.type, subject(result.plugin), user, log -> result.work.run(service, user, log));
     }
 
@@ -143,7 +130,7 @@ public final class RolloutOperations implements OperationProvider {
             throws CommandFailedException, IOException, InterruptedException {
         try {
             result.work.run(
-                    required(plugins, "plugins"),
+                    required(Plugins.class, "plugins"),
                     context.caller().getName(),
                     line -> context.console().println(Table.printable(line)));
         } catch (PluginException e) {
@@ -151,8 +138,8 @@ public final class RolloutOperations implements OperationProvider {
         }
     }
 
-    private static <T> T required(@Nullable T service, String feature) {
-        return Optional.ofNullable(service).orElseThrow(() -> OperationException.unavailable(feature));
+    private <T> T required(Class<T> type, String feature) {
+        return demands.find(type).orElseThrow(() -> OperationException.unavailable(feature));
     }
 
     private static InputStream open(Path file) throws CommandFailedException, IOException {

@@ -14,9 +14,6 @@ import org.quorate.spi.operation.Reply;
 public final class AccountReplies {
     private AccountReplies() {}
 
-    /** A path below {@code /access}. */
-    public record Child(String subdir) implements Reply {}
-
     /** A realm, as offered at login. {@code tfa} is the type of a compulsory second factor. */
     public record ListedRealm(
             String realm,

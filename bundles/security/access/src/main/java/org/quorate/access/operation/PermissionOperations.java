@@ -68,7 +68,7 @@ public final class PermissionOperations implements OperationProvider {
     @Operation("List the paths below /access.")
     @Route("GET /access")
     @Allowed(Allowed.USERS)
-    public List<AccountReplies.Child> index(Subpaths below) {
-        return below.names().stream().map(AccountReplies.Child::new).toList();
+    public List<Subpaths.Subdirectory> index(Subpaths below) {
+        return below.subdirectories();
     }
 }

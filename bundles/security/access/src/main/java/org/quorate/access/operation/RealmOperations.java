@@ -1,7 +1,5 @@
 package org.quorate.access.operation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +33,6 @@ import org.quorate.spi.operation.Secret;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
 /** Manages the authentication realms. */
 @Component
@@ -237,15 +234,6 @@ public final class RealmOperations implements OperationProvider {
     /** An empty password removes the file. */
     private void storePassword(String name, String password) throws InterruptedException {
         var path = passwordPath(name);
-        try {
-            if (!password.isEmpty()) {
-                tree.makeFolders(PASSWORDS);
-                ClusterTree.await(tree.put(path, password.getBytes(UTF_8)));
-            } else if (tree.has(path)) {
-                ClusterTree.await(tree.delete(path));
-            }
-        } catch (TreeException e) {
-            throw OperationException.conflict(Realm.FILE + " was changed, but " + path + " was not: " + e.getMessage());
-        }
+        files.storeSecret(path, password, reason -> Realm.FILE + " was changed, but " + path + " was not: " + reason);
     }
 }

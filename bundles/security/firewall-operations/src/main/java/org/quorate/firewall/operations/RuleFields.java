@@ -2,78 +2,52 @@ package org.quorate.firewall.operations;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import org.quorate.spi.operation.Name;
 import org.quorate.spi.rest.Field;
 
 /** The parameters that describe a rule. An empty value removes a field. */
 public record RuleFields(
-        @Field(
-                value = "direction, or group",
-                pattern = "in|out|forward|group",
-                rule = "in, out or group",
-                optional = true)
-        @Nullable
-        String type,
+        @Field(value = "direction, or group", pattern = "in|out|forward|group", rule = "in, out or group")
+        Optional<String> type,
 
         @Field(
                 value = "ACCEPT, DROP, REJECT, or the name of a security group",
                 pattern = "[A-Za-z][A-Za-z0-9_-]*",
-                rule = "ACCEPT, DROP, REJECT or the name of a security group",
-                optional = true)
-        @Nullable
-        String action,
+                rule = "ACCEPT, DROP, REJECT or the name of a security group")
+        Optional<String> action,
 
-        @Field(value = "name of a macro", pattern = WORD, rule = WORD_RULE, optional = true) @Nullable
-        String macro,
+        @Field(value = "name of a macro", pattern = WORD, rule = WORD_RULE)
+        Optional<String> macro,
 
-        @Field(value = "network interface", pattern = WORD, rule = WORD_RULE, optional = true) @Nullable
-        String iface,
+        @Field(value = "network interface", pattern = WORD, rule = WORD_RULE)
+        Optional<String> iface,
 
-        @Field(
-                value = "source addresses, aliases and IP sets",
-                pattern = WORD,
-                rule = WORD_RULE,
-                optional = true,
-                longest = 4096)
-        @Nullable
-        String source,
+        @Field(value = "source addresses, aliases and IP sets", pattern = WORD, rule = WORD_RULE, longest = 4096)
+        Optional<String> source,
 
-        @Field(
-                value = "destination addresses, aliases and IP sets",
-                pattern = WORD,
-                rule = WORD_RULE,
-                optional = true,
-                longest = 4096)
-        @Nullable
-        String dest,
+        @Field(value = "destination addresses, aliases and IP sets", pattern = WORD, rule = WORD_RULE, longest = 4096)
+        Optional<String> dest,
 
-        @Field(value = "IP protocol", pattern = WORD, rule = WORD_RULE, optional = true) @Nullable
-        String proto,
+        @Field(value = "IP protocol", pattern = WORD, rule = WORD_RULE)
+        Optional<String> proto,
 
-        @Field(value = "source ports", pattern = WORD, rule = WORD_RULE, optional = true, longest = 4096) @Nullable
-        String sport,
+        @Field(value = "source ports", pattern = WORD, rule = WORD_RULE, longest = 4096)
+        Optional<String> sport,
 
-        @Field(value = "destination ports", pattern = WORD, rule = WORD_RULE, optional = true, longest = 4096) @Nullable
-        String dport,
+        @Field(value = "destination ports", pattern = WORD, rule = WORD_RULE, longest = 4096)
+        Optional<String> dport,
 
-        @Name("icmp-type") @Field(value = "ICMP type", pattern = WORD, rule = WORD_RULE, optional = true) @Nullable
-        String icmpType,
+        @Name("icmp-type") @Field(value = "ICMP type", pattern = WORD, rule = WORD_RULE)
+        Optional<String> icmpType,
 
-        @Field(value = "log level", pattern = WORD, rule = WORD_RULE, optional = true) @Nullable
-        String log,
+        @Field(value = "log level", pattern = WORD, rule = WORD_RULE)
+        Optional<String> log,
 
-        @Field(
-                value = "comment",
-                pattern = "[^\\x00-\\x1f]*",
-                rule = "one line of text",
-                optional = true,
-                longest = 1024)
-        @Nullable
-        String comment,
+        @Field(value = "comment", pattern = "[^\\x00-\\x1f]*", rule = "one line of text", longest = 1024)
+        Optional<String> comment,
 
-        @Field(value = "1 enables the rule, and 0 disables it", optional = true) @Nullable
-        Integer enable) {
+        @Field("1 enables the rule, and 0 disables it") Optional<Integer> enable) {
     /** Excludes everything that could end a word or a line in the file. */
     private static final String WORD = "[A-Za-z0-9_.:/,+-]*";
 
@@ -94,13 +68,11 @@ public record RuleFields(
         put(values, "icmp-type", icmpType);
         put(values, "log", log);
         put(values, "comment", comment);
-        put(values, "enable", enable == null ? null : enable == 0 ? "0" : "1");
+        put(values, "enable", enable.map(number -> number == 0 ? "0" : "1"));
         return values;
     }
 
-    private static void put(Map<String, String> values, String name, @Nullable String value) {
-        if (value != null) {
-            values.put(name, value.strip());
-        }
+    private static void put(Map<String, String> values, String name, Optional<String> value) {
+        value.ifPresent(text -> values.put(name, text.strip()));
     }
 }

@@ -30,10 +30,6 @@ import org.quorate.tree.ClusterTree;
 
 /** Reads and edits one firewall file, and reports failures as {@link OperationException}. Thread safe. */
 record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, OptionSet supported) {
-    static final String ADD =
-            "\nType and action are required. By default, the command enables the rule, and the route does not.";
-    static final String MOVE = "move the rule before the one that is now at this position, or to the end";
-
     private static final int MAX_PROBLEMS = 100;
 
     /** Looks the firewall up for each check, so that other calls neither activate nor need it. */

@@ -12,6 +12,7 @@ import org.quorate.filter.Firewall;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.DirectCalls;
+import org.quorate.operations.declaration.Declarations;
 import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
@@ -34,6 +35,24 @@ class FirewallOperationsTest {
 
     private static <T> T returning(Class<T> type, Object result) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> result));
+    }
+
+    @Test
+    void eachFileHasItsOwnPrivileges() {
+        assertThat(rulePermissions(ClusterFirewallOperations.class))
+                .containsOnly("GET Sys.Audit on /", "POST Sys.Modify on /");
+        assertThat(rulePermissions(HostFirewallOperations.class))
+                .containsOnly("GET Sys.Audit on /nodes/{node}", "POST Sys.Modify on /nodes/{node}");
+        assertThat(rulePermissions(VmFirewallOperations.class))
+                .containsOnly("GET VM.Audit on /vms/{vmid}", "POST VM.Config.Network on /vms/{vmid}");
+    }
+
+    private static List<String> rulePermissions(Class<?> provider) {
+        return Declarations.of(provider).routes().stream()
+                .filter(route -> route.path().segments().getLast().equals("rules"))
+                .map(route ->
+                        route.method() + " " + route.binding().declaration().permission())
+                .toList();
     }
 
     @Test

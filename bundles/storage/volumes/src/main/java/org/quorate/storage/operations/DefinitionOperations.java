@@ -1,7 +1,5 @@
 package org.quorate.storage.operations;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +37,6 @@ import org.quorate.spi.operation.Secret;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
 /** Reads and changes the definitions in {@code storage.cfg}. A change neither creates, mounts nor erases anything on a node. */
 @Component
@@ -51,7 +48,6 @@ public final class DefinitionOperations implements OperationProvider {
     /** Proxmox VE stores these parameters below {@code priv}, and only a marker in {@code storage.cfg}. */
     private static final List<String> KEY_MATERIAL = List.of("encryption-key", "master-pubkey", "keyring");
 
-    private final ClusterTree tree;
     private final ConfigFiles files;
 
     /** A storage with the keys of its section. */
@@ -109,7 +105,6 @@ public final class DefinitionOperations implements OperationProvider {
     /** Creates the operations. */
     @Activate
     public DefinitionOperations(@Reference ClusterTree tree) {
-        this.tree = tree;
         files = new ConfigFiles(tree);
     }
 
@@ -239,16 +234,11 @@ public final class DefinitionOperations implements OperationProvider {
         if (password == null || !WITH_PASSWORD.contains(type)) {
             return;
         }
-        try {
-            if (!password.isEmpty()) {
-                var line = (type.equals("cifs") ? "password=" : "") + password + "\n"; // mount.cifs reads the file
-                tree.update(path, _ -> line.getBytes(UTF_8));
-            } else if (tree.has(path)) {
-                ClusterTree.await(tree.delete(path));
-            }
-        } catch (TreeException e) {
-            throw OperationException.conflict("storage.cfg was changed, but " + path + " was not: " + e.getMessage()
-                    + "; set or remove the password again");
-        }
+        var line = (type.equals("cifs") ? "password=" : "") + password + "\n"; // mount.cifs reads the file
+        files.storeSecret(
+                path,
+                password.isEmpty() ? "" : line,
+                reason -> "storage.cfg was changed, but " + path + " was not: " + reason
+                        + "; set or remove the password again");
     }
 }
