@@ -1,6 +1,5 @@
 package org.quorate.cli.client;
 
-import java.nio.file.Path;
 import java.util.Set;
 import org.quorate.shell.corosync.Options.Syntax;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,15 +14,7 @@ public final class CorosyncToolHelp {
 
     /** Returns the model for {@code --help}, with the options that Quorate adds to the tool. */
     public static CommandSpec spec(String name) {
-        var spec = CommandSpec.create()
-                .addOption(OptionSpec.builder("--home")
-                        .paramLabel("DIR")
-                        .type(Path.class)
-                        .description("Home directory of the node. Default: $QUORATE_HOME.")
-                        .build())
-                .addOption(OptionSpec.builder("--json")
-                        .description("Print the result as JSON.")
-                        .build());
+        var spec = CommandSpec.forAnnotatedObject(new PvecmOptions());
         spec.usageMessage()
                 .header(summary(name))
                 .customSynopsis(name + " [--home=DIR] [--json] [OPTIONS]")

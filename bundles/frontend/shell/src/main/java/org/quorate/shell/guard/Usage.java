@@ -1,6 +1,9 @@
 package org.quorate.shell.guard;
 
+import static org.apache.felix.service.command.Parameter.UNSPECIFIED;
+
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,9 +11,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
+import org.osgi.framework.Bundle;
 import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.operations.declaration.CommandSyntax.Argument;
 
 /** Derives the usage of a command from its methods. */
 public final class Usage {
@@ -33,10 +40,10 @@ public final class Usage {
 
     /** Describes a Gogo method like a declared command. */
     public static CommandSyntax syntax(String scope, String function, Method method) {
-        var arguments = Argument.of(method).stream()
+        var arguments = parameters(method).stream()
                 .collect(Collectors.partitioningBy(
-                        argument -> argument.options().isEmpty(),
-                        Collectors.mapping(Usage::declared, Collectors.toList())));
+                        parameter -> spellings(parameter).isEmpty(),
+                        Collectors.mapping(Usage::argument, Collectors.toList())));
         return new CommandSyntax(
                 List.of(scope, function),
                 description(List.of(method)),
@@ -45,20 +52,42 @@ public final class Usage {
                 false);
     }
 
-    private static CommandSyntax.Argument declared(Argument argument) {
-        boolean operand = argument.options().isEmpty();
-        var values = argument.description().replace("'", "");
-        return new CommandSyntax.Argument(
-                operand
-                        ? List.of(argument.name())
-                        : argument.options().stream()
-                                .map(option -> option.replaceFirst("^--?", ""))
-                                .distinct()
-                                .toList(),
-                argument.flag() ? "" : argument.name().toUpperCase(Locale.ROOT),
-                argument.description(),
-                operand && !argument.repeated(),
-                argument.repeated(),
+    /** Returns the parameters that a user supplies. */
+    private static List<Parameter> parameters(Method method) {
+        return Stream.of(method.getParameters())
+                .filter(parameter -> parameter.getType() != CommandSession.class)
+                .toList();
+    }
+
+    /** Returns the names of an option with their dashes; none for an operand. */
+    private static List<String> spellings(Parameter parameter) {
+        var option = parameter.getAnnotation(org.apache.felix.service.command.Parameter.class);
+        return option == null ? List.of() : List.of(option.names());
+    }
+
+    private static Argument argument(Parameter parameter) {
+        var descriptor = parameter.getAnnotation(Descriptor.class);
+        var option = parameter.getAnnotation(org.apache.felix.service.command.Parameter.class);
+        boolean repeated = parameter.getType().isArray();
+        var name = parameter.isNamePresent() ? parameter.getName().toLowerCase(Locale.ROOT) : "value";
+        var description = descriptor == null ? "" : descriptor.value();
+        if (parameter.getType() == Bundle.class || parameter.getType() == Bundle[].class) {
+            name = "bundle";
+            description = "id or symbolic name of an installed bundle; see bundle:list";
+        } else if (repeated) {
+            name = name.replaceFirst("s$", "");
+        }
+        var names = spellings(parameter).stream()
+                .map(spelling -> spelling.replaceFirst("^--?", ""))
+                .distinct()
+                .toList();
+        var values = description.replace("'", "");
+        return new Argument(
+                names.isEmpty() ? List.of(name) : names,
+                option == null || option.presentValue().equals(UNSPECIFIED) ? name.toUpperCase(Locale.ROOT) : "",
+                description,
+                names.isEmpty() && !repeated,
+                repeated,
                 CHOICES.matcher(values).matches() ? List.of(values.split(",? or |, ", -1)) : List.of());
     }
 
@@ -68,11 +97,13 @@ public final class Usage {
         var described = new LinkedHashMap<String, String>();
         for (var method : overloads) {
             text.append(text.isEmpty() ? "usage: " : "\n       ").append(command);
-            for (var argument : Argument.of(method)) {
-                text.append(' ').append(argument.synopsis());
+            for (var parameter : parameters(method)) {
+                var argument = argument(parameter);
+                var label = (String.join("|", spellings(parameter)) + " " + argument.label()).strip();
+                var more = argument.repeated() && spellings(parameter).isEmpty() ? "..." : "";
+                text.append(' ').append(argument.required() ? label : "[" + label + more + "]");
                 if (!argument.description().isEmpty()) {
-                    described.putIfAbsent(
-                            argument.description(), argument.synopsis().replaceAll("[\\[\\].]", ""));
+                    described.putIfAbsent(argument.description(), label);
                 }
             }
         }

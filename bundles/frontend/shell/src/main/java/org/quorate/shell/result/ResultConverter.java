@@ -81,7 +81,6 @@ public final class ResultConverter implements Converter {
             case BundleState _ -> ResultText.bundles(only(BundleState.class, list));
             case TransportState _ -> ResultText.transports(only(TransportState.class, list));
             case LoggerLevel _ -> ResultText.loggers(only(LoggerLevel.class, list));
-            case CommandHelp _ -> ResultText.commands(only(CommandHelp.class, list));
             case NodeValues _ -> StatusText.nodes(only(NodeValues.class, list));
             default -> null;
         };

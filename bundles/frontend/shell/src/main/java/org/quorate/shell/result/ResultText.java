@@ -95,14 +95,6 @@ final class ResultText {
         return table.toString();
     }
 
-    static String commands(List<CommandHelp> commands) {
-        var table = new Table("Command", "Description");
-        for (CommandHelp command : commands) {
-            table.row(command.command(), command.description());
-        }
-        return table.toString();
-    }
-
     static String node(NodeState state) {
         return "name=" + state.name()
                 + "\nalone=" + (state.alone() ? "yes" : "no")
