@@ -23,7 +23,7 @@ record Inventory(ProbeCluster cluster, String node) {
 
     /** The parts of {@code help COMMAND} that name flags: the usage lines, or the start of each line of a list. */
     private static final Pattern FLAG_LIST =
-            Pattern.compile("(?m)^(usage: .*| {7}\\S+:\\S+ .*| {2}( {4})?-\\S+(, -\\S+)*)");
+            Pattern.compile("(?m)^(usage: .*| {7}\\S+:\\S+ .*| {6}-\\S+(, -\\S+)*| {2}-[\\w-]+(, -[\\w-]+)*)");
 
     void addTo(Recording recording) throws IOException, InterruptedException {
         var shell = cluster.shell(node);
@@ -33,7 +33,10 @@ record Inventory(ProbeCluster cluster, String node) {
                 .getValuesAs(JsonString::getString));
         commands.removeIf(command -> command.contains(":__")); // internal functions for completion
         for (var command : commands) {
-            var help = FLAG_LIST.matcher(shell.run("help " + command, "").output());
+            var text = shell.run("help " + command, "").output();
+            // The parser of declared commands also accepts -name, which their help does not repeat.
+            var help =
+                    FLAG_LIST.matcher(text.contains(" [OPTIONS]") ? text.replaceAll(" -(-[\\w-]+)", "$0, $1") : text);
             add(recording, Probe.SHELL + command, help.results().flatMap(part -> flags(part.group())));
         }
         recording.put(SHORT_NAMES, "short names", shortNames(shell, commands));

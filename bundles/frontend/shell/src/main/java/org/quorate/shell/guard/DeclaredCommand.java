@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
         public boolean confirm(String question) {
             return !(session.get(Operator.VARIABLE) instanceof Operator operator) || operator.confirm(question);
         }
+    }
+
+    /** Gogo's entry for any function name, which is the first argument. Without it, {@code type} reports the command as missing. */
+    public @Nullable Object _main(CommandSession session, Object[] line) throws Exception {
+        return execute(session, Arrays.asList(line).subList(1, line.length));
     }
 
     @Override
