@@ -30,11 +30,6 @@
       <artifactId>org.quorate.support</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.felix</groupId>
-      <artifactId>org.apache.felix.gogo.runtime</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.plugin.kit</artifactId>
       <scope>test</scope>

@@ -22,16 +22,12 @@ class CommandAuditTest {
 
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
-            bench:await bench:latency bench:listen bench:pauses bench:throughput
-            feature:list
             quorate:__call quorate:__request quorate:__run
             bundle:list
-            ha:members node:state
             pvecm:apiver pvecm:mtunnel pvecm:netcheck
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
-            bundle:diag complete:__bundle complete:__node log:tail
+            bundle:diag complete:__bundle complete:__node
             settings:__key settings:__pid settings:__value settings:list settings:show
-            sbd:list sbd:status
             ring:links ring:status shell:exit shell:help shell:json
             status:kv status:write transport:list
             """.strip().split("\\s+"));

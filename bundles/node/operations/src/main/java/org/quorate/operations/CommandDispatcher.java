@@ -34,6 +34,15 @@ public final class CommandDispatcher {
         List<String> subcommand() {
             return command.syntax().subcommand();
         }
+
+        /** Returns whether nothing may follow the verb. */
+        boolean isBare() {
+            var syntax = command.syntax();
+            return subcommand().isEmpty()
+                    && syntax.operands().isEmpty()
+                    && syntax.options().isEmpty()
+                    && !syntax.open();
+        }
     }
 
     private final Providers providers;
@@ -134,7 +143,9 @@ public final class CommandDispatcher {
             throw new CommandFailedException(
                     OperationIndex.INSTALLED.absence(name).orElse("command not found: " + name));
         }
+        boolean needsSubcommand = targets.size() > 1 && !arguments.isEmpty() && !arguments.equals(List.of("--help"));
         return targets.stream()
+                .filter(target -> !(needsSubcommand && target.isBare()))
                 .filter(target -> Collections.indexOfSubList(arguments, target.subcommand()) == 0)
                 .max(Comparator.comparingInt(target -> target.subcommand().size()))
                 .or(() -> afterOption(targets, arguments))
@@ -142,6 +153,7 @@ public final class CommandDispatcher {
                         name.replace(':', ' ') + ": expected one of these commands: "
                                 + targets.stream()
                                         .map(target -> String.join(" ", target.subcommand()))
+                                        .filter(words -> !words.isEmpty())
                                         .sorted()
                                         .collect(Collectors.joining(", ")),
                         usageExitCode(targets.getFirst(), false)));

@@ -27,8 +27,7 @@ final class QdiskCommand extends RemoteCommand {
     @Override
     ShellCommand shellCommand() throws StartException {
         var command = new ShellCommand("qdisk");
-        // Without arguments, the shell shows the status and writes no audit record.
-        for (var argument : action.equals(List.of("status")) ? List.<String>of() : action) {
+        for (var argument : action) {
             command.argument(argument);
         }
         return command.option("--label", label).flag("--force", force);

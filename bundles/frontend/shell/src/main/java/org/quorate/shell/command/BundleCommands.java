@@ -1,6 +1,5 @@
 package org.quorate.shell.command;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +55,7 @@ public final class BundleCommands {
     }
 
     private BundleState change(String text, String verb, Change change) throws CommandFailedException {
-        Bundle bundle = find(text);
+        Bundle bundle = BundleNames.find(context, text);
         if (bundle.getBundleId() == 0) {
             throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
         }
@@ -85,22 +84,6 @@ public final class BundleCommands {
             throw new CommandFailedException(
                     what + "interrupted; the operation continues in the background, see bundle:list");
         }
-    }
-
-    private Bundle find(String text) throws CommandFailedException {
-        var found = new ArrayList<Bundle>();
-        for (Bundle bundle : context.getBundles()) {
-            if (text.equals(Long.toString(bundle.getBundleId())) || text.equals(bundle.getSymbolicName())) {
-                found.add(bundle);
-            }
-        }
-        if (found.isEmpty()) {
-            throw new CommandFailedException("no bundle has the id or symbolic name " + text + "; see bundle:list");
-        }
-        if (found.size() > 1) {
-            throw new CommandFailedException(found.size() + " bundles have the name " + text + "; use the id");
-        }
-        return found.getFirst();
     }
 
     private static BundleState state(Bundle bundle) {

@@ -14,20 +14,23 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.Parameter;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.Table;
+import org.quorate.spi.operation.Alias;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Default;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.rest.Field;
 
 /** Prints the end of the node's log. */
-@Component(service = LogTail.class)
-@GogoCommand(scope = "log", function = "tail")
-public final class LogTail {
+@Component
+public final class LogTail implements OperationProvider {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private final Path file;
@@ -38,24 +41,13 @@ public final class LogTail {
         file = home.log().resolve("quorate.log");
     }
 
-    /** Follows the log across rotations until the command is interrupted or its output is closed. */
-    @Descriptor("Prints the last lines of this node's log")
+    @Operation("Print the last lines of this node's log.")
+    @Command("log tail")
+    @ReadOnly
     public void tail(
-            @Descriptor("number of lines (default: 20)")
-                    @Parameter(
-                            names = {"-n", "--lines"},
-                            absentValue = "20")
-                    int lines,
-            @Descriptor("keep printing new lines until Ctrl-C")
-                    @Parameter(
-                            names = {"-f", "--follow"},
-                            presentValue = "true",
-                            absentValue = "false")
-                    boolean follow)
+            @Field("number of lines") @Alias("n") @Default("20") int lines,
+            @Field("keep printing new lines, across rotations, until Ctrl-C") @Alias("f") boolean follow)
             throws CommandFailedException, InterruptedException {
-        if (lines < 0) {
-            throw new IllegalArgumentException("the number of lines must not be negative");
-        }
         try {
             print(lines, follow, System.out);
         } catch (NoSuchFileException _) {

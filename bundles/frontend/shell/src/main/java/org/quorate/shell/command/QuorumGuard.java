@@ -7,6 +7,7 @@ import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.advice.Impact;
 import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.operation.OperationContext;
 
 /** Presents a {@link QuorumWarning} in a shell session. */
 public final class QuorumGuard {
@@ -30,5 +31,11 @@ public final class QuorumGuard {
         } else {
             QuorumWarning.check(impact, true, _ -> {}, _ -> true);
         }
+    }
+
+    /** Does the same for an operation that takes this node out of the ring. */
+    static void checkStop(OperationContext context, Services services, boolean yes) throws CommandFailedException {
+        var impact = services.find(QuorumAdvisor.class).map(QuorumAdvisor::ofStopping);
+        QuorumWarning.check(impact.orElse(Impact.NONE), yes, context::warn, context::confirm);
     }
 }

@@ -1,8 +1,5 @@
 package org.quorate.quorum.disk.vote.command;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.quorate.quorum.qdisk.QuorumDisk.Slot;
 import org.quorate.quorum.qdisk.QuorumDisk.Status;
 import org.quorate.spi.command.Table;
 
@@ -33,33 +30,5 @@ final class StatusOutput {
             slot.problem().ifPresent(why -> text.append(slot.node() + ": " + why + "\n"));
         }
         return text.toString();
-    }
-
-    static Map<String, Object> document(Status status) {
-        var document = new LinkedHashMap<String, Object>();
-        document.put("device", status.device());
-        document.put("voting", status.voting());
-        document.put("holder", status.holder());
-        document.put("state", status.state());
-        document.put("reason", status.reason());
-        status.remedy().ifPresent(remedy -> document.put("remedy", remedy));
-        status.refused().ifPresent(why -> document.put("refused", why));
-        document.put(
-                "slots", status.slots().stream().map(StatusOutput::document).toList());
-        return document;
-    }
-
-    private static Map<String, Object> document(Slot slot) {
-        var document = new LinkedHashMap<String, Object>();
-        document.put("slot", slot.number());
-        document.put("nodeid", Integer.toUnsignedLong(slot.nodeId()));
-        document.put("node", slot.node());
-        document.put("state", slot.state());
-        document.put("verified", slot.verified());
-        document.put("silent_ms", slot.silentMillis());
-        slot.heuristics().ifPresent(result -> document.put("heuristics", result));
-        document.put("partition", slot.partition());
-        slot.problem().ifPresent(why -> document.put("problem", why));
-        return document;
     }
 }

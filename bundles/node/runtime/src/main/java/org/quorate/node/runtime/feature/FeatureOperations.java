@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -17,17 +15,19 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.runtime.demand.StartAnnouncement;
-import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Lenient;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.rest.Field;
 
 /** Lists, enables and disables the features of this node. */
-@Component(service = FeatureCommands.class)
-@GogoCommand(
-        scope = "feature",
-        function = {"list", "enable", "disable"})
-public final class FeatureCommands {
+@Component
+public final class FeatureOperations implements OperationProvider {
     private final FeatureChanges changes;
 
     /** A feature. Its state is {@code enabled}, {@code disabled}, or {@code unavailable} with the options of this node. */
@@ -35,54 +35,44 @@ public final class FeatureCommands {
 
     /** Creates the commands. */
     @Activate
-    public FeatureCommands(
+    public FeatureOperations(
             BundleContext context, @Reference Demands demands, @Reference StartAnnouncement announcement) {
         this.changes = new FeatureChanges(context, demands, announcement::publish);
     }
 
-    /** Returns a table, and a list of {@link FeatureState} for {@code json}. */
-    @Descriptor("Lists the features and their state on this node")
-    public ProgramResult list() throws CommandFailedException {
+    @Operation("List the features and their state on this node.")
+    @Command("feature list")
+    @ReadOnly
+    public ProgramResult list() throws FeatureException {
         var states = new ArrayList<FeatureState>();
         var table = new Table("Feature", "State", "Requires", "Description");
-        try {
-            var selection = changes.selection();
-            for (var feature : selection.index().features().values()) {
-                var name = feature.name();
-                var state = FeatureBundles.running().contains(name)
-                        ? "enabled"
-                        : selection.obstacle(name).isPresent() ? "unavailable" : "disabled";
-                states.add(new FeatureState(name, state, feature.requires(), feature.description()));
-                table.row(name, state, String.join(",", feature.requires()), feature.description());
-            }
-        } catch (FeatureException e) {
-            throw new CommandFailedException("feature:list: " + e.getMessage());
+        var selection = changes.selection();
+        for (var feature : selection.index().features().values()) {
+            var name = feature.name();
+            var state = FeatureBundles.running().contains(name)
+                    ? "enabled"
+                    : selection.obstacle(name).isPresent() ? "unavailable" : "disabled";
+            states.add(new FeatureState(name, state, feature.requires(), feature.description()));
+            table.row(name, state, String.join(",", feature.requires()), feature.description());
         }
         return ProgramResult.of(ProgramResult.OK, table.toString(), states);
     }
 
-    /** Returns the features that were added. */
-    @Descriptor("Enables features and those that they require on this node, now and at each start")
-    @Audited
-    public ProgramResult enable(@Descriptor("names, as feature:list shows them") String[] features)
+    @Operation("Enable features and those that they require on this node, now and at each start.")
+    @Command("feature enable {feature...}")
+    public ProgramResult enable(@Field("names, as feature:list shows them") @Lenient List<String> feature)
             throws CommandFailedException {
-        var names = names("enable", features);
-        return change("enable", () -> changes.enable(names));
+        return change("enable", () -> changes.enable(names(feature)));
     }
 
-    /** Returns the features that were removed. */
-    @Descriptor("Disables features on this node, now and at each start, unless they are in use")
-    @Audited
-    public ProgramResult disable(@Descriptor("names, as feature:list shows them") String[] features)
+    @Operation("Disable features on this node, now and at each start, unless they are in use.")
+    @Command("feature disable {feature...}")
+    public ProgramResult disable(@Field("names, as feature:list shows them") @Lenient List<String> feature)
             throws CommandFailedException {
-        var names = names("disable", features);
-        return change("disable", () -> changes.disable(names));
+        return change("disable", () -> changes.disable(names(feature)));
     }
 
-    private static List<String> names(String verb, String[] arguments) throws CommandFailedException {
-        if (arguments.length == 0 || arguments[0].startsWith("-")) {
-            throw new CommandFailedException("usage: feature:" + verb + " NAME...; feature:list shows the names");
-        }
+    private static List<String> names(List<String> arguments) {
         return Arrays.asList(String.join(",", arguments).split(",", -1));
     }
 

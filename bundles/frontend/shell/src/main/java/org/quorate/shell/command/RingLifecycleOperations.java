@@ -1,9 +1,5 @@
 package org.quorate.shell.command;
 
-import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.Parameter;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -14,17 +10,18 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.operations.QuorumWarning;
-import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
-import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.operation.Alias;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.rest.Field;
 
 /** Leaves and rejoins the ring while the rest of the node keeps running. The unit {@code corosync} calls these commands. */
-@Component(service = RingLifecycleCommands.class)
-@GogoCommand(
-        scope = "ring",
-        function = {"start", "stop"})
-public final class RingLifecycleCommands {
+@Component(service = {OperationProvider.class, RingLifecycleOperations.class})
+public final class RingLifecycleOperations implements OperationProvider {
     static final String ENGINE_BUNDLE = "org.quorate.group";
     private static final String STANDALONE = "this node is not in a cluster, so it has no ring";
 
@@ -35,7 +32,7 @@ public final class RingLifecycleCommands {
 
     /** Creates the commands. */
     @Activate
-    public RingLifecycleCommands(
+    public RingLifecycleOperations(
             BundleContext context, @Reference BundleCommands bundles, @Reference NodeProcess process) {
         this.services = new Services(context);
         this.bundles = bundles;
@@ -43,29 +40,20 @@ public final class RingLifecycleCommands {
         this.engine = String.valueOf(context.getProperty("quorate.engine"));
     }
 
-    /** Leaves the ring. The node loses quorum, so its files become read-only. */
-    @Descriptor("Leaves the ring until ring:start or the next restart of the node; files stay readable")
-    @Audited
-    public String stop(
-            CommandSession session,
-            @Descriptor(QuorumWarning.YES)
-                    @Parameter(
-                            names = {"-y", "--yes"},
-                            presentValue = "true",
-                            absentValue = "false")
-                    boolean yes)
+    @Operation("Leave the ring until ring:start or the next restart of the node; files become read-only.")
+    @Command("ring stop")
+    public String stop(OperationContext context, @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException {
         if (isStandalone()) {
             return STANDALONE;
         }
-        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
+        QuorumGuard.checkStop(context, services, yes);
         bundles.stop(ENGINE_BUNDLE);
         return "this node has left the ring; if it runs HA services, it is fenced unless it returns within the fence delay";
     }
 
-    /** Reads corosync.conf again, as a starting corosync does, and joins the ring. */
-    @Descriptor("Reads corosync.conf and rejoins the ring; restarts the node if a change in the file needs that")
-    @Audited
+    @Operation("Read corosync.conf and rejoin the ring; restart the node if a change in the file needs that.")
+    @Command("ring start")
     public String start() throws CommandFailedException {
         if (isStandalone()) {
             return STANDALONE;

@@ -5,10 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Descriptor;
-import org.apache.felix.service.command.Parameter;
-import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.service.component.annotations.Activate;
@@ -19,42 +15,43 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
 import org.quorate.operations.QuorumWarning;
 import org.quorate.quorum.Quorum;
-import org.quorate.quorum.advice.QuorumAdvisor;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
 import org.quorate.shell.result.NodeState;
-import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.spi.operation.Alias;
+import org.quorate.spi.operation.Command;
+import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationContext;
+import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.ReadOnly;
+import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */
-@Component(service = NodeCommands.class)
-@GogoCommand(
-        scope = "node",
-        function = {"state", "stop", "restart"})
-public final class NodeCommands {
+@Component
+public final class NodeOperations implements OperationProvider {
     /** Framework property: the node has no cluster, and goes on with one as soon as it has its files. */
     private static final String ALONE = "quorate.alone";
 
-    private final BundleContext context;
     private final NodeHome home;
     private final Services services;
 
     /** Of the node it runs in. */
     @Activate
-    public NodeCommands(BundleContext context, @Reference NodeHome home) {
+    public NodeOperations(BundleContext context, @Reference NodeHome home) {
         this.services = new Services(context);
-        this.context = context;
         this.home = home;
     }
 
-    /** In one answer, in every state. */
-    @Descriptor("Shows the state of this node as key=value lines, for scripts")
+    @Operation("Show the state of this node as key=value lines, for scripts.")
+    @Command("node state")
+    @ReadOnly
     public NodeState state() {
         var ring = services.find(ClusterRing.class).map(ClusterRing::status);
         return new NodeState(
                 services.find(NodeIdentity.class).map(NodeIdentity::name).orElse(""),
-                Boolean.parseBoolean(context.getProperty(ALONE)),
+                Boolean.parseBoolean(services.context().getProperty(ALONE)),
                 ProcessHandle.current().pid(),
                 ring.map(status -> status.ring().toString()).orElse("none"),
                 ring.map(status -> status.phase().name()).orElse("none"),
@@ -66,42 +63,27 @@ public final class NodeCommands {
                         .map(tree -> tree.status().phase())
                         .orElse("none"),
                 home.mount(),
-                home.mount().filter(NodeCommands::mounted).isPresent());
+                home.mount().filter(NodeOperations::mounted).isPresent());
     }
 
-    /** In order, as by a signal; the answer comes before the end. */
-    @Descriptor("Stops this node")
-    @Audited
-    public void stop(
-            CommandSession session,
-            @Descriptor(QuorumWarning.YES)
-                    @Parameter(
-                            names = {"-y", "--yes"},
-                            presentValue = "true",
-                            absentValue = "false")
-                    boolean yes)
+    @Operation("Stop this node.\nThe command returns before the orderly shutdown has ended.")
+    @Command("node stop")
+    public void stop(OperationContext context, @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException {
-        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
+        QuorumGuard.checkStop(context, services, yes);
         try {
-            context.getBundle(0).stop(); // only begins to stop
+            services.context().getBundle(0).stop(); // only begins to stop
         } catch (BundleException e) {
             throw new CommandFailedException("cannot stop the node: " + e.getMessage());
         }
     }
 
-    /** In the same process, with the same options; the answer comes before. */
-    @Descriptor("Restarts this node with the current files in its home directory")
-    @Audited
-    public void restart(
-            CommandSession session,
-            @Descriptor(QuorumWarning.YES)
-                    @Parameter(
-                            names = {"-y", "--yes"},
-                            presentValue = "true",
-                            absentValue = "false")
-                    boolean yes)
+    @Operation(
+            "Restart this node with the current files in its home directory.\nThe process and its options stay. The command returns first.")
+    @Command("node restart")
+    public void restart(OperationContext context, @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException {
-        QuorumGuard.check(session, services.find(QuorumAdvisor.class).orElse(null), yes, QuorumAdvisor::ofStopping);
+        QuorumGuard.checkStop(context, services, yes);
         services.require(NodeProcess.class, "launcher").startAgain();
     }
 
