@@ -2,13 +2,9 @@ package org.quorate.fence.service;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.KnownNodes;
 import org.quorate.fence.FenceAdministration;
 import org.quorate.fence.FenceChange;
@@ -18,6 +14,7 @@ import org.quorate.fence.FencePlan;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.ha.HighAvailability;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.quorum.Quorum;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -30,12 +27,7 @@ public final class AdministrationService implements FenceAdministration {
     private final String self;
     private final Quorum quorum;
     private final Staging staging;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability ha;
+    private final Demands demands;
 
     /** Creates the service. */
     @Activate
@@ -44,7 +36,9 @@ public final class AdministrationService implements FenceAdministration {
             @Reference ClusterTree tree,
             @Reference KnownNodes nodes,
             @Reference NodeIdentity self,
-            @Reference Quorum quorum) {
+            @Reference Quorum quorum,
+            @Reference Demands demands) {
+        this.demands = demands;
         this.fencing = fencing;
         this.names = new KnownNames(nodes);
         this.self = self.name();
@@ -53,7 +47,7 @@ public final class AdministrationService implements FenceAdministration {
     }
 
     private List<String> servicesOn(String node) {
-        var service = ha;
+        var service = demands.find(HighAvailability.class).orElse(null);
         return service == null ? List.of() : service.servicesOn(node);
     }
 
@@ -111,7 +105,7 @@ public final class AdministrationService implements FenceAdministration {
                 quorum.status().quorate() ? "" : "this partition is not quorate and cannot fence",
                 fencing.limit().refusal(node));
         return new DryRun(fencing.devices(), node)
-                .run(self, Optional.ofNullable(ha).map(HighAvailability::status), refusals);
+                .run(self, demands.find(HighAvailability.class).map(HighAvailability::status), refusals);
     }
 
     @Override

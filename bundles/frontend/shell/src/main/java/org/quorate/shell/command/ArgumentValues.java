@@ -3,14 +3,9 @@ package org.quorate.shell.command;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.KnownNodes;
 
 /** Completes the parameters named {@code node} and {@code bundle} of any command. Each method gets the preceding arguments. */
@@ -21,12 +16,6 @@ import org.quorate.config.KnownNodes;
 public final class ArgumentValues {
     private final BundleContext context;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable KnownNodes nodes;
-
     /** Called by the component runtime. */
     @Activate
     public ArgumentValues(BundleContext context) {
@@ -35,10 +24,11 @@ public final class ArgumentValues {
 
     /** Returns the names of the configured nodes. */
     public List<String> __node(String[] before) {
-        var current = nodes;
-        return current == null
-                ? List.of()
-                : current.members().nodes().stream().map(node -> node.name()).toList();
+        var known = new Services(context).find(KnownNodes.class);
+        return known.stream()
+                .flatMap(nodes -> nodes.members().nodes().stream())
+                .map(node -> node.name())
+                .toList();
     }
 
     /** Returns the symbolic names. */

@@ -4,19 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.fence.FencePath;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.Fencing;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
@@ -29,22 +26,18 @@ public final class FenceCheck implements HealthCheck {
     private static final Duration MAX_PROBE_AGE = Duration.ofDays(7);
 
     private final NodeIdentity identity;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Fencing fencing;
+    private final Demands demands;
 
     /** Creates the check. */
     @Activate
-    public FenceCheck(@Reference NodeIdentity identity) {
+    public FenceCheck(@Reference NodeIdentity identity, @Reference Demands demands) {
+        this.demands = demands;
         this.identity = identity;
     }
 
     @Override
     public List<Finding> check() {
-        var service = fencing;
+        var service = demands.find(Fencing.class).orElse(null);
         if (service == null) {
             return List.of(); // see FeatureCheck
         }

@@ -3,16 +3,14 @@ package org.quorate.health.checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.health.Finding;
 import org.quorate.health.Health;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeProblem;
@@ -24,22 +22,18 @@ public final class FileSystemCheck implements HealthCheck {
     private static final int NEARLY_FULL_PERCENT = 80;
     private static final String REMEDY = "see tree:status and the node's log";
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterTree tree;
+    private final Demands demands;
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeIdentity identity;
+    /** Called by the component runtime. */
+    @Activate
+    public FileSystemCheck(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     @Override
     public List<Finding> check() {
-        var replica = tree;
-        var self = identity;
+        var replica = demands.find(ClusterTree.class).orElse(null);
+        var self = demands.find(NodeIdentity.class).orElse(null);
         return replica == null || self == null
                 ? Findings.notRunning(Severity.CRITICAL, "the cluster file system", "pve-cluster")
                 : findings(self.nodeId(), replica.status(), replica.problems());

@@ -6,12 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
@@ -20,6 +17,7 @@ import org.quorate.ha.ServiceState;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.health.files.FilesCheck;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
@@ -41,32 +39,23 @@ public final class HaCheck implements HealthCheck {
 
     private static final String NO_WATCHDOG = "\\S+ takes no services, ";
 
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable HighAvailability ha;
+    private final Demands demands;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable FilesCheck files;
-
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable ClusterStatus values;
+    /** Called by the component runtime. */
+    @Activate
+    public HaCheck(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     @Override
     public List<Finding> check() {
-        var service = ha;
+        var service = demands.find(HighAvailability.class).orElse(null);
         if (service == null) {
             return List.of(); // see FeatureCheck
         }
-        var fileCheck = files;
-        return without(
-                fileCheck == null ? List.of() : fileCheck.check(), findings(service.status(), membersWithoutHa()));
-    }
-
-    private Set<String> membersWithoutHa() {
-        var known = values;
-        return known == null ? Set.of() : NodeFeatures.membersWithout(known, "ha");
+        var reported = demands.find(FilesCheck.class).map(FilesCheck::check).orElse(List.of());
+        var withoutHa = demands.find(ClusterStatus.class).map(values -> NodeFeatures.membersWithout(values, "ha"));
+        return without(reported, findings(service.status(), withoutHa.orElse(Set.of())));
     }
 
     /** Omits the errors in the HA files that the check of the files has reported. */

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.health.Finding;
 import org.quorate.health.Health;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeHome;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumExplainer;
@@ -28,29 +29,19 @@ import org.quorate.spi.health.HealthCheck;
 /** Checks that this partition is quorate and tolerates a failure, and that the quorum device votes. */
 @Component(property = {HealthCheck.NAME + "=quorum", HealthCheck.TAGS + "=" + Health.READY})
 public final class QuorumCheck implements HealthCheck {
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable QuorumAdvisor advisor;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Quorum quorum;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable QuorumExplainer explainer;
+    private final Demands demands;
 
     @Reference(
             target = "(" + NodeHome.ENGINE + "=" + NodeHome.LOCAL + ")",
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     private volatile @Nullable NodeHome localHome;
+
+    /** Called by the component runtime. */
+    @Activate
+    public QuorumCheck(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     @Override
     public List<Finding> check() {
@@ -65,14 +56,14 @@ public final class QuorumCheck implements HealthCheck {
                                     : "restart it without --local when the repair is done"))
                     : List.of();
         }
-        var tally = quorum;
-        var reasons = explainer;
+        var tally = demands.find(Quorum.class).orElse(null);
+        var reasons = demands.find(QuorumExplainer.class).orElse(null);
         return tally == null || reasons == null
                 ? Findings.notRunning(Severity.CRITICAL, "the quorum service", "corosync")
                 : findings(
                         tally.status(),
                         reasons.explain(Set.of()),
-                        Optional.ofNullable(advisor).flatMap(QuorumAdvisor::device));
+                        demands.find(QuorumAdvisor.class).flatMap(QuorumAdvisor::device));
     }
 
     static List<Finding> findings(QuorumStatus status, QuorumExplanation explanation, Optional<DeviceState> described) {

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -64,18 +63,6 @@ public final class HealthService implements Health {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     private volatile @Nullable ClusterStatus status;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeDirectory directory;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeIdentity identity;
 
     // Guarded by this.
     private @Nullable NodeReport published;
@@ -177,9 +164,9 @@ public final class HealthService implements Health {
         var report = new ClusterReport();
         var own = NodeReport.of(local());
         var values = status;
-        var nodes = directory;
+        var nodes = demands.find(NodeDirectory.class).orElse(null);
         if (values == null || nodes == null) {
-            var name = Optional.ofNullable(identity).map(NodeIdentity::name).orElse("localhost");
+            var name = demands.find(NodeIdentity.class).map(NodeIdentity::name).orElse("localhost");
             report.add(name, own);
             report.addGap(
                     name,

@@ -1,27 +1,27 @@
 package org.quorate.timeseries.export;
 
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.mode.FeatureUsage;
 import org.quorate.tree.ClusterTree;
 
 /** Keeps the time series enabled while metric servers are configured. */
 @Component
 public final class ExportUsage implements FeatureUsage {
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterTree tree;
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public ExportUsage(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     @Override
     public Optional<String> reason() {
-        var files = tree;
+        var files = demands.find(ClusterTree.class).orElse(null);
         if (files == null) {
             return Optional.of(StatusConfig.FILE + " cannot be read; try again when the cluster file system runs");
         }

@@ -1,13 +1,10 @@
 package org.quorate.plugins.cluster;
 
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.quorate.node.demand.Demands;
 import org.quorate.node.mode.FeatureUsage;
 import org.quorate.plugins.local.LocalPlugins;
 
@@ -15,16 +12,12 @@ import org.quorate.plugins.local.LocalPlugins;
 @Component
 public final class PluginUsage implements FeatureUsage {
     private final LocalPlugins local;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable ClusterPlugins cluster;
+    private final Demands demands;
 
     /** Called by the component runtime. */
     @Activate
-    public PluginUsage(@Reference LocalPlugins local) {
+    public PluginUsage(@Reference LocalPlugins local, @Reference Demands demands) {
+        this.demands = demands;
         this.local = local;
     }
 
@@ -33,8 +26,9 @@ public final class PluginUsage implements FeatureUsage {
         if (Boolean.getBoolean("quorate.starting")) {
             return Optional.of("the node has not loaded its plugins yet; try again when it has started");
         }
-        var rollouts = cluster;
-        if (rollouts != null && rollouts.isRollingOut()) {
+        if (demands.find(ClusterPlugins.class)
+                .filter(ClusterPlugins::isRollingOut)
+                .isPresent()) {
             return Optional.of("a plugin rollout is in progress; try again when it has finished");
         }
         var names = local.list().stream()

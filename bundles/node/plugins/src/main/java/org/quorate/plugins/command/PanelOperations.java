@@ -1,12 +1,11 @@
 package org.quorate.plugins.command;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.Caller;
+import org.quorate.node.demand.Demands;
 import org.quorate.panel.Panel;
 import org.quorate.panel.Panels;
 import org.quorate.spi.operation.Command;
@@ -19,8 +18,13 @@ import org.quorate.spi.rest.Allowed;
 /** Lists the pages that the plugins of this node add to the web console. */
 @Component
 public final class PanelOperations implements OperationProvider {
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable Panels panels;
+    private final Demands demands;
+
+    /** Called by the component runtime. */
+    @Activate
+    public PanelOperations(@Reference Demands demands) {
+        this.demands = demands;
+    }
 
     /** One panel; see {@link Panel}. */
     public record Row(String plugin, String version, String title, String module) implements Reply {}
@@ -31,11 +35,7 @@ public final class PanelOperations implements OperationProvider {
     @Command("plugin panels")
     @Allowed(Allowed.USERS)
     public List<Row> list(Caller caller) {
-        var present = panels;
-        if (present == null) {
-            return List.of();
-        }
-        return present.list().stream()
+        return demands.find(Panels.class).map(Panels::list).orElse(List.of()).stream()
                 .filter(panel -> panel.isOfferedTo(caller))
                 .map(panel -> new Row(panel.plugin(), panel.version(), panel.title(), panel.module()))
                 .toList();

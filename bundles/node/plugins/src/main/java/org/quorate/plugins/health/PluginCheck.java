@@ -2,17 +2,14 @@ package org.quorate.plugins.health;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferenceCardinality;
-import org.osgi.service.component.annotations.ReferencePolicy;
-import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.containment.PluginFaults;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.local.LocalPlugins;
 import org.quorate.spi.health.HealthCheck;
@@ -21,22 +18,12 @@ import org.quorate.spi.health.HealthCheck;
 @Component(property = HealthCheck.NAME + "=plugins")
 public final class PluginCheck implements HealthCheck {
     private final LocalPlugins local;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable Plugins cluster;
-
-    @Reference(
-            cardinality = ReferenceCardinality.OPTIONAL,
-            policy = ReferencePolicy.DYNAMIC,
-            policyOption = ReferencePolicyOption.GREEDY)
-    private volatile @Nullable NodeIdentity identity;
+    private final Demands demands;
 
     /** Creates the check. */
     @Activate
-    public PluginCheck(@Reference LocalPlugins local) {
+    public PluginCheck(@Reference LocalPlugins local, @Reference Demands demands) {
+        this.demands = demands;
         this.local = local;
     }
 
@@ -48,8 +35,8 @@ public final class PluginCheck implements HealthCheck {
                     "the node runs in safe mode, without plugins",
                     "remove or replace the faulty plugin, then restart the node without --safe-mode"));
         }
-        var plugins = cluster;
-        var self = identity;
+        var plugins = demands.find(Plugins.class).orElse(null);
+        var self = demands.find(NodeIdentity.class).orElse(null);
         // Only the cluster's list shows a plugin that this node has not received.
         var rows = plugins == null || self == null
                 ? local.list().stream().map(plugin -> finding(plugin.name(), plugin.state(), plugin.detail()))
