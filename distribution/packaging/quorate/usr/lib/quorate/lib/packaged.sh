@@ -46,6 +46,24 @@ refuse() {
     exit 2
 }
 
+# After an upgrade whose restart was deferred, a node before 0.3.0 needs its own programs: it lacks the calls of pveum, and does not ask
+# before it endangers the quorum.
+running=
+if ! has_option --home "$@" && [ -r "$QUORATE_HOME/run/quorate.pid" ]; then
+    read -r pid <"$QUORATE_HOME/run/quorate.pid" || true
+    running=$(readlink "/proc/$pid/exe") || true
+    running=${running%/runtime/bin/java}
+fi
+if [ "${running%/*}" = "${distribution%/*}" ] && [ -x "$running/bin/quorate" ] && [ ! -e "$running/lib/commands.tsv" ]; then
+    case ${1:-} in
+        pve* | qm | pct | ha-manager | corosync-* | shell | firewall) exec "$running/bin/quorate" "$@" ;;
+        plugin) [ "${2:-}" = new ] || exec "$running/bin/quorate" "$@" ;;
+    esac
+    if cut -f1 "$distribution/lib/commands.tsv" | cut -d' ' -f1,2 | grep -qxF -- "${1:-} ${2:-}"; then
+        refuse "the node still runs the previous release; restart it to use '$1 $2'"
+    fi
+fi
+
 # check_java_options JAVA ARGUMENT...
 # The JVM exits with 1 for an invalid option, as after a crash, so it first gets a dry run. Agents would run twice, and are left out.
 check_java_options() {

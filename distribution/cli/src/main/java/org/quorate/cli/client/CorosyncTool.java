@@ -2,6 +2,7 @@ package org.quorate.cli.client;
 
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +35,16 @@ public final class CorosyncTool {
         }
         try {
             var request = Request.of(name, words);
-            return CommandClient.runWithInput(
-                    request.home(), request.command(), new FileInputStream(FileDescriptor.in));
+            var input = new FileInputStream(FileDescriptor.in);
+            // Only a change of votes asks at a terminal; scripts rely on corosync-cfgtool -H to proceed.
+            return name.equals("corosync-quorumtool")
+                    ? CommandClient.runWithInput(request.home(), request.command(), input)
+                    : CommandClient.run(
+                            request.home(),
+                            request.command(),
+                            input,
+                            new FileOutputStream(FileDescriptor.out),
+                            new FileOutputStream(FileDescriptor.err));
         } catch (StartException e) {
             throw new StartException(StartException.ENVIRONMENT, e.lines());
         }

@@ -78,6 +78,24 @@ class PackagedCommandsTest {
     }
 
     @Test
+    void aNodeOfThePreviousReleaseKeepsItsOwnPrograms(@TempDir Path previous) throws Exception {
+        program(previous + "/bin/quorate", "#!/bin/sh\necho previous \"$@\"\n");
+        write(root.resolve("lib/commands.tsv"), "node restart\tfields\n");
+        var java = Files.createDirectories(previous.resolve("runtime/bin")).resolve("java");
+        var node = new ProcessBuilder(Files.copy(Path.of("/bin/sh"), java).toString()).start();
+        try {
+            write(root.resolve("var/lib/quorate/run/quorate.pid"), node.pid() + "\n");
+            assertThat(run(0, "quorate", "pveum", "user", "list")).isEqualTo("previous pveum user list\n");
+            assertThat(run(2, "quorate", "node", "restart")).contains("still runs the previous release");
+            assertThat(run(0, "quorate", "doctor")).startsWith("started");
+            write(previous.resolve("lib/commands.tsv"), "");
+            assertThat(run(0, "quorate", "pveum", "user", "list")).startsWith("started");
+        } finally {
+            node.destroy();
+        }
+    }
+
+    @Test
     void anUnreadableHomeIsNotReplacedByTheDefault() throws Exception {
         defaults("QUORATE_OPTIONS=\"--metrics\nQUORATE_HOME=/srv/node");
         assertThat(run(1, "quorate", "doctor")).contains("give --home").doesNotContain("started");

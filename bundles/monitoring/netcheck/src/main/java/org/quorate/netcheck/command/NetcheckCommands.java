@@ -15,7 +15,6 @@ import org.quorate.netcheck.CheckException;
 import org.quorate.netcheck.CheckPlan;
 import org.quorate.netcheck.NetworkCheck;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Required;
 
 /** Checks the network between the members. The check takes about 30 s, and ten minutes more with {@code --long}. */
@@ -32,7 +31,7 @@ public final class NetcheckCommands {
 
     /** Checks whether the network between the members is suitable for a cluster. */
     @Descriptor("Checks whether the network between the members is suitable for a cluster")
-    public ProgramResult netcheck(
+    public NetcheckResult netcheck(
             @Descriptor("run ten minutes longer, to detect multicast that stops after five minutes")
                     @Parameter(
                             names = {"-l", "--long"},
@@ -63,9 +62,7 @@ public final class NetcheckCommands {
             var plan = new CheckPlan(
                     count, usual.intervalMicros(), usual.longCount(), usual.longIntervalMillis(), multicast);
             var report = Required.service(check, "network check").check(plan, new TreeSet<>(List.of(nodes)));
-            var result = new NetcheckResult(report, json);
-            return ProgramResult.of(
-                    result.exitCode(), json ? NetcheckJson.of(report) : NetcheckText.of(report), result);
+            return new NetcheckResult(report, json);
         } catch (IllegalArgumentException | CheckException e) {
             throw new CommandFailedException("netcheck: " + e.getMessage());
         }

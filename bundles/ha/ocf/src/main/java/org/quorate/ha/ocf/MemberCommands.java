@@ -2,6 +2,8 @@ package org.quorate.ha.ocf;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -9,17 +11,12 @@ import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
-import org.quorate.spi.command.ProgramResult;
-import org.quorate.spi.command.Table;
-import org.quorate.spi.operation.Command;
-import org.quorate.spi.operation.Operation;
-import org.quorate.spi.operation.OperationProvider;
-import org.quorate.spi.operation.ReadOnly;
 import org.quorate.tree.ClusterTree;
 
 /** Shows the members of groups and the roles of promotable services. */
-@Component
-public final class MemberOperations implements OperationProvider {
+@Component(service = MemberCommands.class)
+@GogoCommand(scope = "ha", function = "members")
+public final class MemberCommands {
     private final HighAvailability availability;
     private final MemberFiles files;
 
@@ -28,14 +25,13 @@ public final class MemberOperations implements OperationProvider {
 
     /** Creates the commands. */
     @Activate
-    public MemberOperations(@Reference HighAvailability availability, @Reference ClusterTree tree) {
+    public MemberCommands(@Reference HighAvailability availability, @Reference ClusterTree tree) {
         this.availability = availability;
         this.files = new MemberFiles(tree);
     }
 
-    @Operation("Show the members of OCF groups and the roles of promotable services.")
-    @Command(value = "ha members", view = "table")
-    @ReadOnly
+    /** Shows the members of OCF groups and the roles of promotable services. */
+    @Descriptor("Shows the members of OCF groups and the roles of promotable services")
     public List<Member> members() {
         var status = availability.status();
         var configuration = availability.configuration();
@@ -54,17 +50,6 @@ public final class MemberOperations implements OperationProvider {
             }
         }
         return rows;
-    }
-
-    static ProgramResult table(List<Member> result) {
-        var table = new Table("Service", "Member", "Agent", "Node", "State");
-        result.forEach(row -> table.row(
-                row.service(),
-                row.member(),
-                Table.printable(row.agent()),
-                Table.printable(row.node()),
-                Table.printable(row.state())));
-        return ProgramResult.of(ProgramResult.OK, result.isEmpty() ? "" : table.toString(), result);
     }
 
     private Member row(HaStatus status, HaService service, String member, String agent, String node) {
