@@ -23,6 +23,11 @@ class PluginResultsTest {
     }
 
     @Test
+    void aLargeMeasurementHasNoExponent() {
+        assertThat(ResultJson.API.text(List.of(1975809365.5, 0.25))).isEqualTo("[1975809365.5,0.25]");
+    }
+
+    @Test
     void aResultThatContainsItselfIsRefused() {
         var inner = new ArrayList<Rack>();
         inner.add(new Rack(1, Optional.empty(), inner));

@@ -16,6 +16,7 @@ import jakarta.json.JsonValue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,6 +135,9 @@ public final class ResultJson {
         private JsonElement convert(Gson gson, Object value) {
             return switch (value) {
                 case Boolean flag -> new JsonPrimitive(flag);
+                // Without an exponent for large values, as in the releases.
+                case Double number
+                when !complete && Double.isFinite(number) -> new JsonPrimitive(BigDecimal.valueOf(number));
                 case Number number ->
                     Double.isFinite(number.doubleValue()) ? new JsonPrimitive(number) : JsonNull.INSTANCE;
                 case JsonValue ready -> JsonParser.parseString(ready.toString());
