@@ -29,6 +29,7 @@ class CommandAuditTest {
             bundle:diag complete:__bundle complete:__node
             settings:__key settings:__pid settings:__value settings:list settings:show
             ring:links ring:status shell:exit shell:help shell:json
+            bench:await bench:latency bench:listen bench:pauses bench:throughput
             ha:members status:kv status:write transport:list
             """.strip().split("\\s+"));
 

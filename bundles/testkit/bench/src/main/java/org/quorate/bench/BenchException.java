@@ -8,4 +8,10 @@ public final class BenchException extends Exception {
     public BenchException(String message) {
         super(message, null, false, false);
     }
+
+    /** Returns only the message, because the shell prints this value. */
+    @Override
+    public String toString() {
+        return String.valueOf(getMessage());
+    }
 }

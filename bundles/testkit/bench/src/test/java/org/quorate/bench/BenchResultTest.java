@@ -31,9 +31,10 @@ class BenchResultTest {
     @Test
     void theShellPrintsTheLine() {
         var delivered = new BenchResult.Received(2, 7);
-        var result = BenchOperations.line(delivered);
-        assertThat(result.output()).isEqualTo(delivered.line() + "\n");
-        assertThat(result.value()).contains(delivered);
+        assertThat(new BenchConverter().format(delivered, 0, new BenchConverter()))
+                .hasToString(delivered.line());
+        assertThat(new BenchConverter().format("something else", 0, new BenchConverter()))
+                .isNull();
     }
 
     @Test
