@@ -3,15 +3,24 @@ package org.quorate.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.CommandCatalog;
 import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.declaration.CommandSyntax;
 import picocli.CommandLine;
 
 /** Checks the model of the commands that run without a node. It is in this module so that the model includes the tools. */
 class ReferenceTest {
+
+    /** The declared commands that pvecm requires. The real catalog is written later in the build. */
+    private static final Catalog CATALOG = Catalog.of(Stream.of(
+                    "status", "nodes", "explain", "expected", "token", "addnode", "delnode", "updatecerts")
+            .map(verb -> new Catalog.Entry(
+                    new CommandSyntax(List.of("pvecm", verb), "Declared.", List.of(), List.of(), false), verb, ""))
+            .toList());
 
     @BeforeAll
     static void locate() {
@@ -20,7 +29,7 @@ class ReferenceTest {
 
     @Test
     void helpListsEveryCommand() throws StartException {
-        assertThat(CommandCatalog.model(Catalog.of(List.of())).getSubcommands())
+        assertThat(CommandCatalog.model(CATALOG).getSubcommands())
                 .containsOnlyKeys(
                         "node",
                         "shell",
@@ -56,7 +65,7 @@ class ReferenceTest {
 
     @Test
     void everyCommandAndOptionIsDescribed() throws StartException {
-        assertDescribed(CommandCatalog.model(Catalog.of(List.of())));
+        assertDescribed(CommandCatalog.model(CATALOG));
     }
 
     private static void assertDescribed(CommandLine command) {

@@ -339,10 +339,16 @@ class DropInTest {
             Files.move(NewerBundle.of(name, folder.resolve("new.jar")), deploy.resolve(name + ".jar"));
         }
         Await.match("org.quorate.netcheck[^\\n]*replaces version", ours::log);
+        // guest.operations and timeseries.servers only serve the routes that work with --passive.
         assertThat(ours.shell("bundle:list").output())
                 .containsPattern("RESOLVED.*org.quorate.ha\\b")
                 .containsPattern("RESOLVED.*org.quorate.firewall")
-                .doesNotContainPattern("ACTIVE.*org.quorate.(ha|fence|guest|timeseries)\\b");
+                .doesNotContainPattern(
+                        "ACTIVE.*org.quorate.(ha|fence|guest|timeseries)\\b(?!\\.(operations|servers)\\s)");
+        assertThat(ours.shell("qm:list").exitCode())
+                .as("guests remain readable")
+                .isZero();
+        assertThat(ours.shell("qm:create 4711").toString()).contains("--passive");
         assertThat(ours.shell("ha:status").toString()).contains("--passive");
         assertThat(ours.ask("doctor").output()).isNotEmpty().doesNotContain("is not running");
         assertThat(ours.log()).doesNotContain("SEVERE", "ERROR");

@@ -32,6 +32,8 @@ class AotCacheTest {
         var result = new Program(Path.of("cp"))
                 .run("-a", bin.toString(), bin.resolveSibling("lib").toString(), copy.toString());
         assertThat(result.exitCode()).as("%s", result).isZero();
+        Files.createSymbolicLink(
+                copy.resolve("system"), bin.resolveSibling("system").toAbsolutePath());
     }
 
     @Test

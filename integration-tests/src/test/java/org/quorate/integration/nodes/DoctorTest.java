@@ -39,7 +39,7 @@ class DoctorTest {
                 Files.createDirectories(cluster.file(1, "ha")).resolve("resources.cfg"), "ocf: a\n\tstate ignored\n");
         Await.until("HA runs on n2", () -> Files.exists(cluster.file(1, "nodes/n2/lrm_status")));
         assertThat(second.featureThreads()).contains("quorate-ha", "quorate-fence");
-        await(1, "features on n3: HA manages 1 resource, but the feature ha is not running.*feature:enable ha");
+        await(1, "features on n3: HA manages 1 resource, but the feature ha is not running.*quorate feature enable ha");
 
         cluster.shell(3, "bundle:start org.quorate.ha");
         Await.until("HA runs on n3", () -> Files.exists(cluster.file(1, "nodes/n3/lrm_status")));

@@ -19,6 +19,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import org.quorate.shell.wire.SecretInput;
 
 /** Runs one command in the shell of a node. */
@@ -57,31 +58,31 @@ public final class CommandClient {
      */
     public static int run(Path home, String command, InputStream input, OutputStream output, OutputStream errors)
             throws StartException {
-        return run(home, Hello.command(command), true, () -> input, output, errors);
+        return run(home, Hello.command(command).bySystemUser().frame(), true, () -> input, output, errors);
     }
 
     /** Runs a shell command on the streams of this process. Standard input is read only if the command reads it. */
     public static int call(Path home, String command, List<String> arguments, boolean json) throws StartException {
-        var hello = hello(statement(command, arguments, json), Hello.Input.ON_REQUEST);
+        var hello = hello(statement(command, arguments, json), InputMode.ON_REQUEST);
         return run(home, hello, false, () -> standardInput(command + " " + String.join(" ", arguments)), OUT, ERR);
     }
 
     /** Runs a statement and prints its output. The input is sent at once, because a node before 0.3.0 does not request it. */
     static int runWithInput(Path home, String statement, InputStream input) throws StartException {
-        return run(home, hello(statement, Hello.Input.AT_ONCE), true, () -> input, OUT, ERR);
+        return run(home, hello(statement, InputMode.AT_ONCE), true, () -> input, OUT, ERR);
     }
 
     /** Runs a statement that reads no input, except for the answer to a question, and prints its output. */
     static int runWithoutInput(Path home, String statement, boolean mayAsk) throws StartException {
         return mayAsk
-                ? run(home, hello(statement, Hello.Input.ON_REQUEST), false, () -> System.in, OUT, ERR)
+                ? run(home, hello(statement, InputMode.ON_REQUEST), false, () -> System.in, OUT, ERR)
                 : run(home, statement, InputStream.nullInputStream(), OUT, ERR);
     }
 
     /** At a terminal, the node can ask questions. */
-    private static Hello hello(String statement, Hello.Input withoutTerminal) {
-        return Hello.command(statement)
-                .with(Boolean.getBoolean("quorate.terminal") ? Hello.Input.TERMINAL : withoutTerminal);
+    private static Frame hello(String statement, InputMode withoutTerminal) {
+        var mode = Boolean.getBoolean("quorate.terminal") ? InputMode.TERMINAL : withoutTerminal;
+        return mode.frame(Hello.command(statement).bySystemUser());
     }
 
     /** Returns the statement that runs a shell command with exactly these arguments. */
@@ -111,10 +112,10 @@ public final class CommandClient {
     }
 
     private static int run(
-            Path home, Hello hello, boolean atOnce, Source input, OutputStream output, OutputStream errors)
+            Path home, Frame hello, boolean atOnce, Source input, OutputStream output, OutputStream errors)
             throws StartException {
         try (FrameChannel channel = NodeSocket.connect(home)) {
-            channel.write(hello.bySystemUser().frame());
+            channel.write(hello);
             if (atOnce) {
                 startForwarding(input.open(), channel);
             }

@@ -23,6 +23,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 
 class CommandClientTest extends PvecmCatalog {
     @TempDir
@@ -34,11 +35,11 @@ class CommandClientTest extends PvecmCatalog {
         try (var server = listen()) {
             var hello = CompletableFuture.supplyAsync(() -> serve(server, true));
             CommandClient.runWithInput(home, "quorum:expected 1", InputStream.nullInputStream());
-            assertThat(hello.get().input()).isEqualTo(Hello.Input.TERMINAL);
+            assertThat(InputMode.of(hello.get())).isEqualTo(InputMode.TERMINAL);
 
             hello = CompletableFuture.supplyAsync(() -> serve(server, true));
             CommandClient.runWithoutInput(home, "pvecm:expected 1", true);
-            assertThat(hello.get().input()).isEqualTo(Hello.Input.TERMINAL);
+            assertThat(InputMode.of(hello.get())).isEqualTo(InputMode.TERMINAL);
         } finally {
             System.clearProperty("quorate.terminal");
         }
@@ -49,7 +50,8 @@ class CommandClientTest extends PvecmCatalog {
         try (var server = listen()) {
             var hello = CompletableFuture.supplyAsync(() -> serve(server, true));
             assertThat(CommandClient.ask(home, "ring:status")).isEqualTo(new Answer(2, "out\n", "err\n"));
-            assertThat(hello.get()).isEqualTo(Hello.command("ring:status").bySystemUser());
+            assertThat(Hello.of(hello.get()))
+                    .isEqualTo(Hello.command("ring:status").bySystemUser());
         }
     }
 
@@ -115,9 +117,9 @@ class CommandClientTest extends PvecmCatalog {
                 .bind(UnixDomainSocketAddress.of(home.resolve("run/shell.sock")));
     }
 
-    private static Hello serve(ServerSocketChannel server, boolean toTheEnd) {
+    private static Frame serve(ServerSocketChannel server, boolean toTheEnd) {
         try (var channel = new FrameChannel(server.accept())) {
-            Hello hello = Hello.of(channel.read().orElseThrow());
+            var hello = channel.read().orElseThrow();
             channel.write(new Frame(FrameType.STDOUT, "out\n".getBytes(UTF_8)));
             channel.write(new Frame(FrameType.STDERR, "err\n".getBytes(UTF_8)));
             if (toTheEnd) {

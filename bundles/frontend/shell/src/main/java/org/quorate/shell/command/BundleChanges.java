@@ -15,7 +15,11 @@ import org.quorate.spi.command.CommandFailedException;
 record BundleChanges(BundleContext context, Path deploy) {
     /** Without one of these, no shell is left in which the change could be undone. */
     private static final Set<String> ESSENTIAL = Set.of(
-            "org.apache.felix.scr", "org.apache.felix.gogo.runtime", "org.quorate.node.runtime", "org.quorate.shell");
+            "org.apache.felix.scr",
+            "org.apache.felix.gogo.runtime",
+            "org.quorate.node.runtime",
+            "org.quorate.operations",
+            "org.quorate.shell");
 
     interface Change {
         void apply() throws BundleException, InterruptedException;

@@ -15,6 +15,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 
@@ -30,17 +31,16 @@ final class CommandRun {
         this.sessions = sessions;
     }
 
-    int run(Hello hello) {
+    int run(Hello hello, InputMode mode) {
         PrintStream out = FrameOutput.printer(channel, FrameType.STDOUT);
         PrintStream err = FrameOutput.printer(channel, FrameType.STDERR);
         var input = new PipedOutputStream();
         try (var received = new PipedInputStream(input, INPUT_BUFFER_BYTES);
-                InputStream in =
-                        hello.input() == Hello.Input.AT_ONCE ? received : new RequestedInput(received, channel);
+                InputStream in = mode == InputMode.AT_ONCE ? received : new RequestedInput(received, channel);
                 CommandSession session = sessions.open(hello, in, out, err)) {
             session.put(
                     Operator.VARIABLE,
-                    new ScriptOperator(err, Optional.of(in).filter(_ -> hello.input() == Hello.Input.TERMINAL)));
+                    new ScriptOperator(err, Optional.of(in).filter(_ -> mode == InputMode.TERMINAL)));
             Thread.ofVirtual().name("shell-input").start(() -> pump(session, input));
             int code = ExitCodes.OK;
             for (String statement : Script.statements(hello.command())) {

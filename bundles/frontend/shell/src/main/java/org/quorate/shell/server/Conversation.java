@@ -16,6 +16,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import org.quorate.shell.wire.MalformedFrameException;
 import org.quorate.threads.Supervised;
 
@@ -71,7 +72,7 @@ final class Conversation {
             awaitServices();
             int code = hello.interactive()
                     ? new PromptSession(channel, sessions, home, node).run(hello)
-                    : new CommandRun(channel, sessions).run(hello);
+                    : new CommandRun(channel, sessions).run(hello, InputMode.of(first.get()));
             Thread.interrupted(); // a pending interrupt would close the socket
             channel.write(Frame.exit(code));
         } catch (MalformedFrameException e) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 public enum FrameType {
     /** Client, first: {@link Hello}. */
     HELLO(1),
-    /** Client: standard input; an empty frame is its end. Node: requests it; see {@link Hello.Input}. */
+    /** Client: standard input; an empty frame is its end. Node: requests it; see {@link InputMode}. */
     STDIN(2),
     /** Client: columns and rows of its window, 16 bits each. */
     WINDOW(3),

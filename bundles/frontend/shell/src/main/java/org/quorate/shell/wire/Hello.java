@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
  * |  version = 1, 8 bits  |  interactive 0|1, 8 bits  |  columns, 16 bits  |  rows, 16 bits  |
  * |  length of term, 16 bits  |  term, UTF-8  |  length of command, 32 bits  |  command, UTF-8  |
  * |  length of user, 16 bits  |  user, UTF-8  |, which may be missing
- * |  input 1|2, 8 bits  |, which is missing for 0; nodes before 0.3.0 ignore it
  * </pre>
  *
  * @param interactive a prompt is wanted; else the command is run
@@ -22,28 +21,8 @@ import java.nio.ByteBuffer;
  * @param command for Gogo; empty if interactive
  * @param user who is there, as {@code root@pam}; empty: the user of the node. It is believed, as only that user and root can connect
  */
-public record Hello(boolean interactive, String term, int columns, int rows, String command, String user, Input input) {
+public record Hello(boolean interactive, String term, int columns, int rows, String command, String user) {
     private static final int VERSION = 1;
-
-    /** When the client of a command sends its standard input. The ordinal is the value on the wire. */
-    public enum Input {
-        /** From the start. */
-        AT_ONCE,
-        /** After the node has sent an empty {@link FrameType#STDIN} frame, so that a command which reads none leaves it to the script. */
-        ON_REQUEST,
-        /** On request, and from a terminal at which the operator can answer questions. */
-        TERMINAL
-    }
-
-    /** Creates the greeting of a client that sends its input at once. */
-    public Hello(boolean interactive, String term, int columns, int rows, String command, String user) {
-        this(interactive, term, columns, rows, command, user, Input.AT_ONCE);
-    }
-
-    /** Returns the same greeting with another mode of input. */
-    public Hello with(Input mode) {
-        return new Hello(interactive, term, columns, rows, command, user, mode);
-    }
 
     /** Of the user of the node. */
     public Hello(boolean interactive, String term, int columns, int rows, String command) {
@@ -52,7 +31,7 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
 
     /** The same of somebody else. */
     public Hello by(String name) {
-        return new Hello(interactive, term, columns, rows, command, name, input);
+        return new Hello(interactive, term, columns, rows, command, name);
     }
 
     /** The same of the user of this process, whom the system knows. */
@@ -75,8 +54,7 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
         byte[] termBytes = term.getBytes(UTF_8);
         byte[] commandBytes = command.getBytes(UTF_8);
         byte[] userBytes = user.getBytes(UTF_8);
-        ByteBuffer out = Frame.buffer(
-                        (input == Input.AT_ONCE ? 14 : 15) + termBytes.length + commandBytes.length + userBytes.length)
+        ByteBuffer out = Frame.buffer(14 + termBytes.length + commandBytes.length + userBytes.length)
                 .put((byte) VERSION)
                 .put((byte) (interactive ? 1 : 0))
                 .putShort((short) columns)
@@ -87,9 +65,6 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
                 .put(commandBytes)
                 .putShort((short) userBytes.length)
                 .put(userBytes);
-        if (input != Input.AT_ONCE) {
-            out.put((byte) input.ordinal());
-        }
         return new Frame(FrameType.HELLO, out.array());
     }
 
@@ -102,7 +77,10 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
         if (frame.type() != FrameType.HELLO) {
             throw new MalformedFrameException("a session must begin with HELLO, not " + frame.type());
         }
-        ByteBuffer in = frame.reader();
+        return read(frame.reader());
+    }
+
+    static Hello read(ByteBuffer in) throws MalformedFrameException {
         try {
             int version = in.get();
             if (version != VERSION) {
@@ -115,11 +93,7 @@ public record Hello(boolean interactive, String term, int columns, int rows, Str
             String term = text(in, Short.toUnsignedInt(in.getShort()));
             String command = text(in, in.getInt());
             String user = in.hasRemaining() ? text(in, Short.toUnsignedInt(in.getShort())) : "";
-            int input = in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : 0;
-            if (input >= Input.values().length) {
-                throw new MalformedFrameException("invalid mode of input in HELLO: " + input);
-            }
-            return new Hello(interactive, term, columns, rows, command, user, Input.values()[input]);
+            return new Hello(interactive, term, columns, rows, command, user);
         } catch (BufferUnderflowException _) {
             throw new MalformedFrameException("HELLO is truncated");
         }

@@ -33,6 +33,7 @@ import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import org.quorate.spi.command.CommandFailedException;
 
 class ShellServerTest {
@@ -265,10 +266,10 @@ class ShellServerTest {
     void inputIsRequestedOnlyByACommandThatReadsIt() throws IOException {
         try (FrameChannel silent = connect();
                 FrameChannel reading = connect()) {
-            silent.write(Hello.command("greet you").with(Hello.Input.ON_REQUEST).frame());
+            silent.write(InputMode.ON_REQUEST.frame(Hello.command("greet you")));
             assertThat(answer(silent).output()).isEqualTo("hello you\n");
 
-            reading.write(Hello.command("peek").with(Hello.Input.ON_REQUEST).frame());
+            reading.write(InputMode.ON_REQUEST.frame(Hello.command("peek")));
             assertThat(reading.read().orElseThrow().type()).isEqualTo(FrameType.STDIN);
             reading.write(new Frame(FrameType.STDIN, new byte[] {7}));
             assertThat(answer(reading).output()).isEqualTo("7\n");
@@ -284,7 +285,7 @@ class ShellServerTest {
                 "ask");
         assertThat(run("ask")).isEqualTo(new Answer("true\n", "", 0));
         try (FrameChannel channel = connect()) {
-            channel.write(Hello.command("ask").with(Hello.Input.TERMINAL).frame());
+            channel.write(InputMode.TERMINAL.frame(Hello.command("ask")));
             assertThat(channel.read().orElseThrow().payload()).asString(UTF_8).startsWith("Continue?");
             assertThat(channel.read().orElseThrow().type()).isEqualTo(FrameType.STDIN);
             channel.write(new Frame(FrameType.STDIN, (reply + "\n").getBytes(UTF_8)));

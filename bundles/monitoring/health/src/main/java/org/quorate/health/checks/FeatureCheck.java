@@ -52,7 +52,7 @@ public final class FeatureCheck implements HealthCheck {
                                                 Severity.WARNING,
                                                 need + ", but the feature " + subsystem.feature() + " is not running",
                                                 "run 'quorate feature enable " + subsystem.feature()
-                                                        + "' in the node's shell; if it is enabled, see bundle:diag and the node's log")));
+                                                        + "' on that node; if it is enabled, see 'quorate bundle diag' and the node's log")));
             }
         }
         return findings;
