@@ -13,12 +13,14 @@ import org.quorate.spi.command.CommandFailedException;
 
 /** Checks and performs the changes of {@code bundle:uninstall} and the {@code felix} commands. */
 record BundleChanges(BundleContext context, Path deploy) {
+    static final String DISPATCHER = "org.quorate.operations";
+
     /** Without one of these, no shell is left in which the change could be undone. */
-    private static final Set<String> ESSENTIAL = Set.of(
+    static final Set<String> ESSENTIAL = Set.of(
             "org.apache.felix.scr",
             "org.apache.felix.gogo.runtime",
             "org.quorate.node.runtime",
-            "org.quorate.operations",
+            DISPATCHER,
             "org.quorate.shell");
 
     interface Change {
@@ -26,7 +28,7 @@ record BundleChanges(BundleContext context, Path deploy) {
     }
 
     /** Finds a bundle that is not the framework. */
-    Bundle find(String text) throws CommandFailedException {
+    static Bundle find(BundleContext context, String text) throws CommandFailedException {
         var bundle = BundleNames.find(context, text);
         if (bundle.getBundleId() == 0) {
             throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
@@ -34,9 +36,9 @@ record BundleChanges(BundleContext context, Path deploy) {
         return bundle;
     }
 
-    Bundle stoppable(String text) throws CommandFailedException {
-        var bundle = find(text);
-        if (ESSENTIAL.contains(String.valueOf(bundle.getSymbolicName()))) {
+    static Bundle stoppable(BundleContext context, String text, Set<String> essential) throws CommandFailedException {
+        var bundle = find(context, text);
+        if (essential.contains(String.valueOf(bundle.getSymbolicName()))) {
             throw new CommandFailedException(bundle.getSymbolicName()
                     + " cannot be stopped, because the shell needs it; node:restart restarts all bundles");
         }
@@ -44,7 +46,7 @@ record BundleChanges(BundleContext context, Path deploy) {
     }
 
     Bundle removable(String text) throws CommandFailedException {
-        var bundle = find(text);
+        var bundle = find(context, text);
         if (BundleSource.isBuiltIn(context, bundle)) {
             throw new CommandFailedException(bundle.getSymbolicName() + " is part of the distribution and cannot be"
                     + " uninstalled; bundle:stop stops it, and plugin:remove undoes a replacement");
@@ -53,7 +55,7 @@ record BundleChanges(BundleContext context, Path deploy) {
     }
 
     /** Returns a line for the user. */
-    String uninstall(Bundle bundle) throws CommandFailedException, InterruptedException {
+    String uninstall(Bundle bundle) throws CommandFailedException {
         perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
         return "uninstalled " + bundle.getSymbolicName() + " on this node; " + permanently(bundle);
     }
@@ -70,7 +72,7 @@ record BundleChanges(BundleContext context, Path deploy) {
     }
 
     /** Runs the change on a thread of its own, so that Ctrl-C does not interrupt it, and so that what bundles print goes to the log. */
-    static void perform(String action, Change change) throws CommandFailedException, InterruptedException {
+    static void perform(String action, Change change) throws CommandFailedException {
         var task = new FutureTask<>(() -> {
             change.apply();
             return true;
@@ -87,6 +89,10 @@ record BundleChanges(BundleContext context, Path deploy) {
             FailureLog.write(action, cause);
             throw new CommandFailedException("cannot " + action + ": "
                     + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") + "; see bundle:diag");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException(
+                    action + ": interrupted; the operation continues in the background, see bundle:list");
         }
     }
 }

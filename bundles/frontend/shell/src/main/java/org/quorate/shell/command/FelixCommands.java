@@ -57,7 +57,7 @@ public final class FelixCommands {
                             absentValue = "false")
                     boolean policy,
             @Descriptor("ids, symbolic names or URLs") String[] bundles)
-            throws CommandFailedException, InterruptedException {
+            throws CommandFailedException {
         int options = (temporary ? Bundle.START_TRANSIENT : 0) | (policy ? Bundle.START_ACTIVATION_POLICY : 0);
         for (var text : required(bundles)) {
             if (text.contains(":")) {
@@ -68,7 +68,7 @@ public final class FelixCommands {
                                 .installBundle(text)
                                 .start(options));
             } else {
-                var bundle = changes.find(text);
+                var bundle = BundleChanges.find(context, text);
                 BundleChanges.perform("start " + bundle.getSymbolicName(), () -> bundle.start(options));
             }
         }
@@ -85,8 +85,9 @@ public final class FelixCommands {
                             absentValue = "false")
                     boolean temporary,
             @Descriptor("ids or symbolic names") String[] bundles)
-            throws CommandFailedException, InterruptedException {
-        for (var bundle : find(required(bundles), changes::stoppable)) {
+            throws CommandFailedException {
+        for (var bundle :
+                find(required(bundles), text -> BundleChanges.stoppable(context, text, BundleChanges.ESSENTIAL))) {
             BundleChanges.perform(
                     "stop " + bundle.getSymbolicName(), () -> bundle.stop(temporary ? Bundle.STOP_TRANSIENT : 0));
             System.out.println("stopped " + bundle.getSymbolicName() + " on this node; " + changes.permanently(bundle));
@@ -96,8 +97,7 @@ public final class FelixCommands {
     /** Uninstalls nothing if one of the bundles is unknown or protected. */
     @Descriptor("Uninstalls plugins on this node until the node restarts")
     @Audited
-    public void uninstall(@Descriptor("ids or symbolic names") String[] bundles)
-            throws CommandFailedException, InterruptedException {
+    public void uninstall(@Descriptor("ids or symbolic names") String[] bundles) throws CommandFailedException {
         for (var bundle : find(required(bundles), changes::removable)) {
             System.out.println(changes.uninstall(bundle));
         }
@@ -118,7 +118,7 @@ public final class FelixCommands {
     public void refresh(
             @Descriptor("ids or symbolic names (default: all updated or uninstalled bundles)") String[] bundles)
             throws CommandFailedException, InterruptedException {
-        var selected = find(bundles, changes::find);
+        var selected = find(bundles, text -> BundleChanges.find(context, text));
         var done = new CountDownLatch(1);
         wiring().refreshBundles(selected.isEmpty() ? null : selected, _ -> done.countDown());
         done.await();
@@ -128,7 +128,7 @@ public final class FelixCommands {
     @Descriptor("Resolves bundles")
     @Audited
     public void resolve(@Descriptor("ids or symbolic names") String[] bundles) throws CommandFailedException {
-        if (!wiring().resolveBundles(find(bundles, changes::find))) {
+        if (!wiring().resolveBundles(find(bundles, text -> BundleChanges.find(context, text)))) {
             throw new CommandFailedException("not all bundles could be resolved; see bundle:diag");
         }
     }

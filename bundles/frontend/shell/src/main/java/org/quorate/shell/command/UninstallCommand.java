@@ -25,8 +25,7 @@ public final class UninstallCommand {
     /** Deletes no file. */
     @Descriptor("Uninstalls a plugin on this node until the node restarts")
     @Audited
-    public String uninstall(@Descriptor("id or symbolic name") String bundle)
-            throws CommandFailedException, InterruptedException {
+    public String uninstall(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         return changes.uninstall(changes.removable(bundle));
     }
 }

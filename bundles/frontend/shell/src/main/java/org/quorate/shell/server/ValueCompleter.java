@@ -69,7 +69,7 @@ record ValueCompleter(CommandSession session, CommandSyntax syntax, Argument arg
 
     private String kind() {
         return switch (argument.name()) {
-            case "sid" -> "service";
+            case "sid", "SERVICE-ID" -> "service";
             case "nodes" -> "node";
             case "nodeid" -> argument.name();
             default ->
