@@ -3,6 +3,7 @@ package org.quorate.cli;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.cli.api.PveshProgram;
 import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
@@ -48,9 +49,10 @@ public final class Main {
 
     /** A node redirects {@code System.err} into its log; the operator must see why it did not start in both places. */
     private static void report(PrintStream terminal, String line) {
-        terminal.println("quorate: " + line);
+        var text = line.startsWith("quorate ") ? line : "quorate: " + line;
+        terminal.println(text);
         if (System.err != terminal) {
-            System.err.println("quorate: " + line);
+            System.err.println(text);
         }
     }
 
@@ -58,6 +60,10 @@ public final class Main {
     public static int run(List<String> arguments) throws StartException {
         String command = arguments.isEmpty() ? "help" : arguments.getFirst();
         List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
+        if (command.matches("[a-z][\\w-]*:[a-z][\\w-]*")) { // as the messages of a node spell commands
+            return run(Stream.concat(Stream.of(command.split(":", 2)), rest.stream())
+                    .toList());
+        }
         if (rest.equals(List.of("--version")) && CommandCatalog.programs().contains(command)) {
             return new VersionCommand().call();
         }

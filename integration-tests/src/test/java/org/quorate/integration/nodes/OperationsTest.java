@@ -203,6 +203,30 @@ class OperationsTest {
     }
 
     @Test
+    void haManagerKeepsItsReleasedExitCodes() throws Exception {
+        assertThat(run("ha-manager groupadd east --nodes n1").exitCode()).isZero();
+        assertThat(run("ha-manager groupset east --delete nodes").exitCode()).isEqualTo(1);
+        assertThat(run("ha-manager groupconfig").output()).contains("nodes n1");
+        assertThat(run("ha-manager add 5").exitCode()).isEqualTo(2);
+        assertThat(run("ha-manager add 500").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void theCommandTreeAcceptsShellNamesAndRefusesUnknownOptions() throws Exception {
+        assertThat(run("user:list").output()).contains("root@pam");
+        assertThat(run("file mkdir --parents").output()).startsWith("quorate file mkdir: unknown option --parents");
+        assertThat(run("file list").output()).doesNotContain("--parents");
+    }
+
+    @Test
+    void theDispatcherCannotBeStopped() throws Exception {
+        for (var command : List.of("bundle:stop", "felix:stop")) {
+            assertThat(shell(command + " org.quorate.operations").output()).contains("cannot be stopped");
+        }
+        assertThat(run("user list").output()).contains("root@pam");
+    }
+
+    @Test
     void aDisabledFeatureGivesOneAnswer() throws Exception {
         assertThat(run("feature disable ha health").exitCode()).isZero();
         var answer = "the feature %1$s is not running on this node; run 'quorate feature enable %1$s'";

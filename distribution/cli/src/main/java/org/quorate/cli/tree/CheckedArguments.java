@@ -27,6 +27,7 @@ final class CheckedArguments {
             var syntax = variant.syntax();
             try {
                 var values = new CommandLine(syntax, arguments).values();
+                refuseUnknownOptions(variant, arguments);
                 requireAll(syntax, values);
                 var files = syntax.operands().stream()
                         .map(Argument::name)
@@ -45,6 +46,21 @@ final class CheckedArguments {
             }
         }
         throw StartException.usage(command.name() + ": " + problem + "; see '" + command.name() + " --help'");
+    }
+
+    /** The shell takes these for operands if a declared command has no options, as the releases did. */
+    private static void refuseUnknownOptions(Catalog.Entry command, List<String> arguments) {
+        if (!command.operation().isEmpty()
+                && !command.syntax().open()
+                && command.syntax().options().isEmpty()) {
+            arguments.stream()
+                    .takeWhile(argument -> !argument.equals("--"))
+                    .filter(argument -> argument.matches("--[a-z]\\S*"))
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw invalid("unknown option " + option);
+                    });
+        }
     }
 
     private static void requireAll(CommandSyntax syntax, Map<String, List<String>> values) {

@@ -31,7 +31,8 @@ final class FilePaths {
                     "corosync.conf is changed with a plan and a confirmation; use /cluster/config/corosync or 'quorate config apply'");
         }
         if (isWithin(path, "ha/fence.cfg")) {
-            return Optional.of("ha/fence.cfg is staged, tested and committed; use /cluster/fence/pending");
+            return Optional.of(
+                    "ha/fence.cfg is staged, tested and committed; use /cluster/fence/pending or 'quorate fence device'");
         }
         if (isWithin(path, "priv/lock")) {
             return Optional.of("priv/lock contains the locks of running operations; a lock expires after 120 seconds");

@@ -123,7 +123,10 @@ public final class HaGroupOperations extends HaProvider implements OperationProv
             throws HaRefusedException, InterruptedException {
         var section = require(group);
         var changes = update.changes(
-                keys.given(), key -> REMOVABLE.contains(key) || section.errors().containsKey(key));
+                keys.given(),
+                key -> REMOVABLE.contains(key)
+                        || (context.isCommand() && key.equals("nodes"))
+                        || section.errors().containsKey(key));
         update(context, HaFile.GROUPS, section.id(), changes, update.digest());
     }
 

@@ -24,6 +24,7 @@ import org.quorate.tree.TreeException;
 abstract class HaProvider {
     static final String AUDIT = "Sys.Audit";
     static final String CONSOLE = "Sys.Console";
+    private static final String VMID = "[1-9][0-9]{2,8}";
 
     final Demands demands;
 
@@ -49,7 +50,7 @@ abstract class HaProvider {
     /** Returns the service ID of a guest that the caller can see. */
     final Optional<String> guest(Caller caller, String vmid) {
         var tree = demands.find(ClusterTree.class).orElse(null);
-        if (tree == null || !vmid.matches("[1-9][0-9]{2,8}") || !caller.may("VM.Audit", "/vms/" + vmid)) {
+        if (tree == null || !vmid.matches(VMID) || !caller.may("VM.Audit", "/vms/" + vmid)) {
             return Optional.empty();
         }
         long id = Long.parseLong(vmid);
@@ -75,7 +76,14 @@ abstract class HaProvider {
         return configured(sid)
                 .map(HaSection::id)
                 .or(() -> context.isCommand() ? guest(context.caller(), sid.text()) : Optional.empty())
-                .orElseThrow(() -> missing("resource", sid.text()));
+                .orElseThrow(() -> unknown(context, sid));
+    }
+
+    /** Returns the error for a service ID that {@link #resolve} cannot complete. */
+    static OperationException unknown(OperationContext context, ServiceId sid) {
+        return context.isCommand() && !sid.text().matches(VMID)
+                ? OperationException.invalid("sid", "must be TYPE:NAME, such as vm:100, or a VMID")
+                : missing("resource", sid.text());
     }
 
     /** Adds a group or rule. A route reports a missing key as a parameter error; for a command, the editor refuses it. */

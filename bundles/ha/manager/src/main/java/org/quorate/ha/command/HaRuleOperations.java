@@ -168,6 +168,7 @@ public final class HaRuleOperations extends HaProvider implements OperationProvi
         var changes = update.changes(
                 given(context, current.type, keys),
                 key -> REMOVABLE.contains(key)
+                        || (context.isCommand() && key.matches("resources|nodes|affinity"))
                         || current.errors.orElse(Map.of()).containsKey(key));
         update(context, HaFile.RULES, current.type + ":" + current.rule, changes, update.digest());
     }

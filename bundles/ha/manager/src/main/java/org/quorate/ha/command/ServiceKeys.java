@@ -58,7 +58,7 @@ public record ServiceKeys(
 
     /** Any keys of a service. Agents have parameters named {@code sid}, {@code type} and {@code options}, so those are not reserved. */
     public record Assignments(
-            @Name("SERVICE") @Field(ServiceId.HELP) ServiceId sid,
+            @Name("SERVICE-ID") @Field(ServiceId.HELP) ServiceId sid,
             @Field(STATE) Optional<String> state,
 
             @Secret

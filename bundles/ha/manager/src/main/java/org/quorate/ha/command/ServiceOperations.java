@@ -96,7 +96,7 @@ public final class ServiceOperations extends HaProvider implements OperationProv
                 ? sid.text()
                 : guest(context.caller(), sid.text())
                         .or(() -> keys.type().map(type -> type + ":" + sid.text()))
-                        .orElseThrow(() -> missing("resource", sid.text()));
+                        .orElseThrow(() -> unknown(context, sid));
         keys.checkType(id);
         if (context.isCommand() && isMissingGuest(context, id)) {
             throw OperationException.notFound("guest " + id);
@@ -105,7 +105,7 @@ public final class ServiceOperations extends HaProvider implements OperationProv
     }
 
     @Operation("Add an HA service.\nOther keys go to its runtime, as in agent=heartbeat:apache; 'ha types' lists them.")
-    @Command("ha add {SERVICE} {KEY=VALUE...}")
+    @Command("ha add {SERVICE-ID} {KEY=VALUE...}")
     public void addWithOptions(OperationContext context, ServiceKeys.Assignments keys)
             throws HaRefusedException, InterruptedException {
         var id = resolve(context, keys.sid());
@@ -143,7 +143,7 @@ public final class ServiceOperations extends HaProvider implements OperationProv
     }
 
     @Operation("Change an HA service or the options of its runtime.\nKEY= removes a key.")
-    @Command("ha set {SERVICE} {KEY=VALUE...}")
+    @Command("ha set {SERVICE-ID} {KEY=VALUE...}")
     public void setWithOptions(OperationContext context, ServiceKeys.Assignments keys)
             throws HaRefusedException, InterruptedException {
         ha().configure(resolve(context, keys.sid()), keys.given(), false);

@@ -29,7 +29,7 @@ public final class SchemaParameters {
     }
 
     /**
-     * Returns the changes of a section, as {@link SectionFile#with} expects them. Required keys are fixed at creation.
+     * Returns the changes of a section, as {@code SectionFile.with} expects them. Required keys are fixed at creation.
      *
      * @throws OperationException with status 400 and an error for each unknown, invalid or fixed key
      */

@@ -27,7 +27,7 @@ public record UpdateParameters(
     }
 
     /**
-     * Merges the keys to set and to remove, as {@link SectionFile#with} expects them: a removed key has an empty value.
+     * Merges the keys to set and to remove, as {@code SectionFile.with} expects them: a removed key has an empty value.
      *
      * @param removable accepts the keys that {@code delete} may name
      * @throws OperationException with status 400 if a key is not removable, or is both set and removed

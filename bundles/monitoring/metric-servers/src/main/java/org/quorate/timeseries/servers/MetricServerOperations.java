@@ -98,7 +98,7 @@ public final class MetricServerOperations implements OperationProvider {
 
     @Operation("Add a Graphite or InfluxDB server that receives measurements.")
     @Route("POST /cluster/metrics/server/{id}")
-    @Command("metrics server add {id} {type}")
+    @Command(value = "metrics server add {id} {type}", prompted = "token")
     @Allowed(MODIFY)
     public void create(
             ServerId server,
@@ -119,7 +119,7 @@ public final class MetricServerOperations implements OperationProvider {
 
     @Operation("Change a metric server.")
     @Route("PUT /cluster/metrics/server/{id}")
-    @Command("metrics server set {id}")
+    @Command(value = "metrics server set {id}", prompted = "token")
     @Allowed(MODIFY)
     public void update(ServerId server, ServerKeys keys, UpdateParameters update) throws InterruptedException {
         boolean deleteToken = update.deleted().contains("token");
