@@ -219,6 +219,45 @@ class OperationsTest {
     }
 
     @Test
+    void aFileCommandAcceptsThePathOfTheMount() throws Exception {
+        assertThat(run("file put /etc/pve/mounted.txt content").exitCode()).isZero();
+        assertThat(run("file show mounted.txt").output()).isEqualTo("content\n");
+    }
+
+    @Test
+    void aMisplacedPasswordIsRefusedWithoutBeingRepeated() throws Exception {
+        for (var line : List.of(
+                "user add x@pve --password hunter22",
+                "storage add cifs nas --password=hunter22",
+                "metrics server set m --token hunter22")) {
+            assertThat(run(line).output()).contains("without a value").doesNotContain("hunter22");
+        }
+        assertThat(api.call(
+                                "POST",
+                                "cluster/fence/pending/devices",
+                                "device=bmc&agent=fence_ipmilan&options=ip%3D127.0.0.1+password%3Dhunter22")
+                        .body())
+                .contains("must be KEY=VALUE on each line")
+                .doesNotContain("hunter22");
+    }
+
+    @Test
+    void removingAllFactorsReportsAnOldStyleSecret() throws Exception {
+        assertThat(run("user add old@pve --keys JBSWY3DPEHPK3PXP").exitCode()).isZero();
+        assertThat(run("user tfa remove old@pve").output()).contains("still requires a second factor");
+        assertThat(run("user set old@pve --keys=").exitCode()).isZero();
+        assertThat(run("user tfa remove old@pve").output()).isEmpty();
+    }
+
+    @Test
+    void haCommandsWarnAboutValuesWithoutEffect() throws Exception {
+        assertThat(run("ha add vm:900 state=ignored group=nope max-restart=2").output())
+                .contains("'nope'", "no option 'max-restart'");
+        Await.match("group=nope max-restart=\\*{3}: done", () -> get("cluster/log"));
+        assertThat(run("ha remove vm:900").exitCode()).isZero();
+    }
+
+    @Test
     void theDispatcherCannotBeStopped() throws Exception {
         for (var command : List.of("bundle:stop", "felix:stop")) {
             assertThat(shell(command + " org.quorate.operations").output()).contains("cannot be stopped");
@@ -237,6 +276,8 @@ class OperationsTest {
                         shell("ha:status").output(),
                         run("ha status").output(),
                         run("ha-manager config").output(),
+                        shell("help ha").output(),
+                        run("pvesh usage /cluster/ha/resources").output(),
                         run("pvesh get /cluster/ha/resources").output()))
                 .allSatisfy(text -> assertThat(text).contains(answer.formatted("ha")));
         assertThat(List.of(get("cluster/health"), run("doctor").output()))

@@ -67,6 +67,17 @@ class SystemServiceTest {
         assertThat(lines("syslog.out"))
                 .anyMatch(line -> line.startsWith("<30>quorate[" + node.pid() + "]: node n1 (1) starts"));
 
+        int starts = (int) lines("syslog.out").stream()
+                .filter(line -> line.contains("node n1 (1) starts"))
+                .count();
+        assertThat(PROGRAM.run("node", "restart", "--home", home).exitCode()).isZero();
+        assertThat(PROGRAM.run("wait-quorate", "--home", home, "--timeout", "60")
+                        .exitCode())
+                .isZero();
+        assertThat(lines("syslog.out"))
+                .filteredOn(line -> line.contains("node n1 (1) starts"))
+                .hasSizeGreaterThan(starts);
+
         var shared = directory.resolve("pve/corosync.conf");
         Await.until("the configuration is shared", () -> Files.exists(shared));
         Files.writeString(
@@ -92,7 +103,7 @@ class SystemServiceTest {
         assertThat(lines("notify.out"))
                 .contains("WATCHDOG=1")
                 .filteredOn(line -> line.matches("(READY|RELOADING|STOPPING)=1"))
-                .containsExactly("READY=1", "RELOADING=1", "READY=1", "STOPPING=1");
+                .containsExactly("READY=1", "RELOADING=1", "READY=1", "RELOADING=1", "READY=1", "STOPPING=1");
         assertThat(lines("output")).isEmpty();
         assertThat(lines("home/log/quorate.log"))
                 .filteredOn(line -> !line.matches("\\S+ \\S+ INFO +(org.quorate.|org.apache.felix.http Started).*"))

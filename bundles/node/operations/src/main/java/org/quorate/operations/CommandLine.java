@@ -75,6 +75,10 @@ public final class CommandLine {
         }
         var name = known.map(Argument::name).orElse(spelling);
         boolean flag = known.filter(Argument::isFlag).isPresent();
+        if (known.filter(Argument::isPrompted).isPresent() && isGivenSecret(attached)) {
+            throw invalid("other users can see arguments; give --" + name
+                    + " without a value, and type it or pipe it to standard input");
+        }
         if (attached != null) {
             if (flag && !isBoolean(attached)) {
                 throw OperationException.invalid(name, "must be 0 or 1");
@@ -87,6 +91,13 @@ public final class CommandLine {
         } else {
             items.add(new Item(name, typed + " ", value(rest.remove(), flag)));
         }
+    }
+
+    private boolean isGivenSecret(@Nullable String attached) {
+        var next = operands.isEmpty() || flagHasValue() ? rest.peek() : null;
+        return attached != null
+                ? !attached.equals("1")
+                : next != null && !next.matches("1|--") && !OPTION.matcher(next).matches();
     }
 
     /** In {@code --yes 1}, the 1 is an operand if a required one would otherwise be missing. */

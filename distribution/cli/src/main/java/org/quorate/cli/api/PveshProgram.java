@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.quorate.cli.options.CommandGroup;
 import org.quorate.cli.options.Commands;
 import org.quorate.launcher.StartException;
+import org.quorate.operations.OperationIndex;
+import org.quorate.spi.operation.OperationException;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code pvesh}: calls any route of the REST API. */
@@ -194,7 +196,14 @@ public final class PveshProgram {
     }
 
     private static StartException missing(List<String> path) {
-        return StartException.environment(
-                NAME + ": the route /" + String.join("/", path) + " does not exist; 'pvesh ls PATH' lists the paths");
+        return StartException.environment(NAME + ": "
+                + OperationIndex.INSTALLED
+                        .routes()
+                        .filter(route -> route.path().match(path).isPresent())
+                        .findFirst()
+                        .map(route ->
+                                OperationException.unavailable(route.feature()).getMessage())
+                        .orElse("the route /" + String.join("/", path)
+                                + " does not exist; 'pvesh ls PATH' lists the paths"));
     }
 }

@@ -34,9 +34,16 @@ final class CheckedArguments {
                         .filter(LOCAL_FILES::contains)
                         .flatMap(name -> values.getOrDefault(name, List.of()).stream())
                         .toList();
+                var paths = Stream.of("path", "source", "target")
+                        .filter(_ -> syntax.words().getFirst().equals("file"))
+                        .flatMap(name -> values.getOrDefault(name, List.of()).stream())
+                        .toList();
                 return (variant.operation().isEmpty() ? forGogo(syntax, values) : arguments)
                         .stream()
                                 .map(argument -> files.contains(argument) ? absolute(argument) : argument)
+                                .map(argument -> paths.contains(argument)
+                                        ? argument.replaceFirst("^/etc/pve(/|$)", "/")
+                                        : argument)
                                 .toList();
             } catch (OperationException e) {
                 problem = e.errors().entrySet().stream()

@@ -53,7 +53,10 @@ public final class DeviceOperations extends FenceProvider implements OperationPr
                 var text = context.isCommand() && option.equals("-") ? input(context, MAX_OPTIONS_SIZE) : option;
                 for (var line : text.lines().toList()) {
                     var pair = line.split("=", 2);
-                    if (pair.length < 2 || parameters.put(pair[0], pair[1]) != null) {
+                    // A password within another value would be stored in a readable file.
+                    if (pair.length < 2
+                            || pair[1].matches(".*\\spassw(or)?d=.*")
+                            || parameters.put(pair[0], pair[1]) != null) {
                         throw OperationException.invalid(
                                 "options", "must be KEY=VALUE on each line, with each key once");
                     }

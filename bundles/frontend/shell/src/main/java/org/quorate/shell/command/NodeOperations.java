@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.service.component.annotations.Activate;
@@ -59,7 +60,9 @@ public final class NodeOperations implements OperationProvider {
                 services.find(Quorum.class)
                         .map(quorum -> quorum.status().quorate())
                         .orElse(false),
+                // The services outlive a restart command by seconds, and must not pass for those of the next start.
                 services.find(ClusterTree.class)
+                        .filter(_ -> services.context().getBundle(0).getState() != Bundle.STOPPING)
                         .map(tree -> tree.status().phase())
                         .orElse("none"),
                 home.mount(),
@@ -79,7 +82,7 @@ public final class NodeOperations implements OperationProvider {
     }
 
     @Operation(
-            "Restart this node with the current files in its home directory.\nThe process and its options stay. The command returns first.")
+            "Restart this node with the current files in its home directory.\nThe process and its options stay. The command returns first; 'quorate wait-quorate' waits for the new start.")
     @Command("node restart")
     public void restart(OperationContext context, @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException {

@@ -12,6 +12,7 @@ import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.operations.OperationIndex;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.shell.guard.GuardedCommand;
 import org.quorate.shell.result.CommandHelp;
@@ -99,7 +100,12 @@ public final class SessionCommands {
                     ? guarded.declared()
                     : List.<CommandSyntax>of();
             if (declared.isEmpty()) {
-                table.row(command, description(session, command));
+                var text = description(session, command);
+                table.row(
+                        command,
+                        text.isEmpty()
+                                ? OperationIndex.INSTALLED.absence(command).orElse("")
+                                : text);
             }
             declared.stream()
                     .sorted(Comparator.comparing(syntax -> String.join(" ", syntax.words())))

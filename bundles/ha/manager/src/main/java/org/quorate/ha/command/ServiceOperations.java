@@ -31,6 +31,8 @@ import org.quorate.spi.rest.Field;
 /** Reads and changes the services in {@code ha/resources.cfg}. */
 @Component
 public final class ServiceOperations extends HaProvider implements OperationProvider {
+    private static final String GUEST = "(vm|ct):.*";
+
     /** The configuration of a service, including the options of its runtime. */
     public record Resource(
             String sid,
@@ -102,6 +104,7 @@ public final class ServiceOperations extends HaProvider implements OperationProv
             throw OperationException.notFound("guest " + id);
         }
         ha().configure(id, keys.given(), true);
+        warn(context, id, keys.given());
     }
 
     @Operation("Add an HA service.\nOther keys go to its runtime, as in agent=heartbeat:apache; 'ha types' lists them.")
@@ -113,10 +116,23 @@ public final class ServiceOperations extends HaProvider implements OperationProv
         if (isMissingGuest(context, id)) {
             context.warn("warning: guest " + id + " does not exist; create it, or remove the service");
         }
+        warn(context, id, keys.given());
+    }
+
+    /** Reports the given values that have no effect. The releases store them. */
+    private void warn(OperationContext context, String id, Map<String, String> given) {
+        var errors = configured(new ServiceId(id)).map(HaSection::errors).orElse(Map.of());
+        given.forEach((key, value) -> {
+            if (errors.containsKey(key)) {
+                context.warn("warning: " + errors.get(key));
+            } else if (id.matches(GUEST) && !value.isEmpty() && !ServiceKeys.OF_MANAGER.contains(key)) {
+                context.warn("warning: a guest has no option '" + key + "'; remove it with '" + key + "='");
+            }
+        });
     }
 
     private boolean isMissingGuest(OperationContext context, String id) {
-        return id.matches("(vm|ct):.*")
+        return id.matches(GUEST)
                 && !guest(context.caller(), id.substring("vm:".length())).equals(Optional.of(id));
     }
 
@@ -140,13 +156,16 @@ public final class ServiceOperations extends HaProvider implements OperationProv
         var id = resolve(context, sid);
         keys.checkType(id);
         update(context, HaFile.RESOURCES, id, changes, update.digest());
+        warn(context, id, changes);
     }
 
     @Operation("Change an HA service or the options of its runtime.\nKEY= removes a key.")
     @Command("ha set {SERVICE-ID} {KEY=VALUE...}")
     public void setWithOptions(OperationContext context, ServiceKeys.Assignments keys)
             throws HaRefusedException, InterruptedException {
-        ha().configure(resolve(context, keys.sid()), keys.given(), false);
+        var id = resolve(context, keys.sid());
+        ha().configure(id, keys.given(), false);
+        warn(context, id, keys.given());
     }
 
     @Operation("Remove an HA service.\nA guest keeps running; any other service is stopped.")

@@ -129,7 +129,8 @@ public final class Binding {
         return succeeded
                 && signature
                         .open
-                        .filter(open -> !open.isAnnotationPresent(Secret.class))
+                        .filter(open -> !open.isAnnotationPresent(Secret.class)
+                                || keys().stream().anyMatch(key -> key.split("[ :]", 2)[0].equals(name)))
                         .isPresent()
                 && !SECRET_NAME.matcher(name).find()
                 && !SECRET_VALUE.matcher(value).find();

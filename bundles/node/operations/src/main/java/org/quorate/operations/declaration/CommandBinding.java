@@ -79,12 +79,6 @@ public record CommandBinding(CommandSyntax syntax, Binding binding, String promp
         if (rule == null || (rule.optional() && !given.containsKey(prompted))) {
             return given;
         }
-        if (!given.getOrDefault(prompted, List.of("1")).equals(List.of("1"))) {
-            throw OperationException.invalid(
-                    prompted,
-                    "other users can see arguments; give --" + prompted
-                            + " without a value, and type it or pipe it to standard input");
-        }
         var values = new LinkedHashMap<>(given);
         values.put(prompted, List.of(readLine(context)));
         return values;
@@ -105,13 +99,7 @@ public record CommandBinding(CommandSyntax syntax, Binding binding, String promp
     }
 
     private static Argument promptFlag(String name, Rule rule) {
-        return new Argument(
-                List.of(name),
-                "",
-                rule.description() + "; read from the terminal or standard input",
-                false,
-                false,
-                List.of());
+        return new Argument(List.of(name), "", rule.description() + CommandSyntax.PROMPTED, false, false, List.of());
     }
 
     private static Argument argument(String name, Rule rule, boolean flag, boolean repeated) {

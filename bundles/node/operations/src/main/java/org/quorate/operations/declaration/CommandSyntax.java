@@ -16,6 +16,8 @@ public record CommandSyntax(
     /** The name of the operand whose values are named parameters. */
     public static final String PAIRS = "KEY=VALUE";
 
+    static final String PROMPTED = "; read from the terminal or standard input";
+
     /**
      * An operand or option.
      *
@@ -38,6 +40,11 @@ public record CommandSyntax(
         /** Returns whether the option needs no value. */
         public boolean isFlag() {
             return label.isEmpty();
+        }
+
+        /** Returns whether the flag asks for a secret. */
+        public boolean isPrompted() {
+            return description.endsWith(PROMPTED);
         }
 
         /** Returns the names with their dashes. */

@@ -1,6 +1,7 @@
 package org.quorate.access.operation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -166,6 +167,15 @@ public final class FactorOperations implements OperationProvider {
                 : list(context.caller(), user).stream().map(Factor::id).toList();
         for (var factor : ids) {
             remove(context, user, factor, new Confirmation(Optional.empty()));
+        }
+        if (id.isEmpty()
+                && !accounts.present()
+                        .entries(UserConfig.Kind.USER)
+                        .getOrDefault(user.id(), Map.of())
+                        .getOrDefault("keys", "")
+                        .isEmpty()) {
+            context.warn("warning: user.cfg still requires a second factor; to remove it, run: quorate user set "
+                    + user.id() + " --keys ''");
         }
     }
 

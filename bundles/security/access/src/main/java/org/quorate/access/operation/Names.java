@@ -28,7 +28,7 @@ final class Names {
             @Field(
                     value = "token name",
                     pattern = "[A-Za-z][A-Za-z0-9._-]{1,63}",
-                    rule = "a letter followed by letters, digits, dots, hyphens or underscores")
+                    rule = "a letter followed by 1 to 63 letters, digits, dots, hyphens or underscores")
             String tokenid) {
         String id() {
             return user.id() + UserConfig.TOKEN + tokenid;

@@ -86,7 +86,8 @@ record TrafficParser(Map<String, Integer> services) {
             throw new InvalidLine("-icmp-type needs an ICMP protocol", "use -p icmp or -p ipv6-icmp").in("icmp-type");
         }
         if (!(sourcePorts + ports).isEmpty() && !WITH_PORTS.contains(protocol)) {
-            throw new InvalidLine("ports need a protocol that has them", "use -p tcp or -p udp").in("proto");
+            throw new InvalidLine("ports need a protocol that has them", "use -p tcp or -p udp (in a command: --proto)")
+                    .in("proto");
         }
         return new Traffic(
                 protocol,

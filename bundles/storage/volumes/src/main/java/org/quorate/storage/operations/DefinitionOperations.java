@@ -140,7 +140,8 @@ public final class DefinitionOperations implements OperationProvider {
 
     @Operation("Define a storage.\nEvery key of its type in storage.cfg is an option.")
     @Route("POST /storage")
-    @Command(value = "storage|pvesm add {type} {storage}", view = "silent")
+    @Command(value = "storage add {type} {storage}", view = "silent", prompted = "password")
+    @Command(value = "pvesm add {type} {storage}", view = "silent")
     @Allowed(value = ALLOCATE, path = "/storage")
     public Changed create(
             @Name("storage") @Field(value = "storage ID", pattern = StorageConfig.ID, rule = StorageConfig.ID_RULE)
@@ -165,7 +166,8 @@ public final class DefinitionOperations implements OperationProvider {
 
     @Operation("Change the definition of a storage.\nThe keys that its type requires cannot be changed.")
     @Route("PUT /storage/{storage}")
-    @Command(value = "storage|pvesm set {storage}", view = "silent")
+    @Command(value = "storage set {storage}", view = "silent", prompted = "password")
+    @Command(value = "pvesm set {storage}", view = "silent")
     @Allowed(value = ALLOCATE, path = "/storage")
     public Changed update(
             @Name("storage") @Field("storage ID") StorageId id,

@@ -12,6 +12,8 @@ import org.quorate.tree.TreeException;
 /** Determines why a node needs a subsystem. Unlike {@link Triggers}, it ignores the files that remain after the last use. */
 record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
     private static final String RESOURCES = "ha/resources.cfg";
+    private static final String HA_MANAGES =
+            "HA manages %s; to end HA on all nodes, remove %s with 'ha-manager remove'. To omit the feature only here, move this node's services away, disable it in etc/quorate.features, and restart the node";
     private static final String SECTION = "[^#\\s:]+:";
 
     /** The length of DRBD's status value without resources. */
@@ -41,10 +43,7 @@ record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
                                 guests("qemu-server") + guests("lxc"),
                                 "this node has %s; migrate or destroy %s",
                                 "guest"),
-                        count(
-                                files.lines(RESOURCES, "(vm|ct):"),
-                                "HA manages %s; remove %s with 'ha-manager remove'",
-                                "guest"),
+                        count(files.lines(RESOURCES, "(vm|ct):"), HA_MANAGES, "guest"),
                         when(files.hasState("run/guest-volumes"), "a guest is still active on this node; stop it"),
                         when(
                                 files.hasState("state/migrations"),
@@ -71,10 +70,7 @@ record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
     }
 
     private Optional<String> resources() throws TreeException {
-        return count(
-                files.lines(RESOURCES, SECTION),
-                "HA manages %s; to end HA on all nodes, remove %s with 'ha-manager remove'. To omit the feature only here, move this node's services away, disable it in etc/quorate.features, and restart the node",
-                "resource");
+        return count(files.lines(RESOURCES, SECTION), HA_MANAGES, "resource");
     }
 
     private long guests(String directory) {
