@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.input.IoErrors;
 import org.quorate.input.JsonLimits;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.settings.SettingsCatalog;

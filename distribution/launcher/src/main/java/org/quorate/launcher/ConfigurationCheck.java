@@ -17,6 +17,7 @@ import org.quorate.config.DeclaredTransports;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
+import org.quorate.input.IoErrors;
 
 /** Everything about {@code corosync.conf} that can be known before the node starts. */
 public final class ConfigurationCheck {

@@ -9,6 +9,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.catchup.LocalFile;
 import org.quorate.config.catchup.Offer;
 import org.quorate.config.catchup.Replies;
+import org.quorate.input.IoErrors;
 import org.quorate.support.DurableFiles;
 
 /** Updates {@code corosync.conf} before the node starts, so that a node that was off during a change never disturbs the ring. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.quorate.input.IoErrors;
 
 /**
  * The directories of a node. In addition to those that bundles use, {@code cache} belongs to the launcher and can be removed while the

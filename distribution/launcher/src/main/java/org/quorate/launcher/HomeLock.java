@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 
 /**

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.quorate.input.IoErrors;
 
 /** Passes records to standard error, the system log and {@code logging.logfile}, as the {@link LogRules} say. Thread safe. */
 final class LogDestinations extends Handler {

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.quorate.support.FileNames;
 
 /** What a node that was killed leaves behind: a mount on which nobody answers. */
 public final class Mounts {
@@ -35,7 +36,7 @@ public final class Mounts {
         try (Stream<String> lines = Files.lines(table)) {
             String path = folder.toString();
             return lines.map(line -> line.split(" ")[1])
-                    .anyMatch(field -> unescaped(field).equals(path));
+                    .anyMatch(field -> FileNames.ofMountField(field).equals(path));
         } catch (IOException | UncheckedIOException _) {
             return false; // no Linux, no mount
         }
@@ -71,13 +72,5 @@ public final class Mounts {
         } catch (IOException _) {
             return false; // not installed
         }
-    }
-
-    /** Blank, tab, newline and backslash stand there as octal numbers. */
-    private static String unescaped(String field) {
-        return field.replace("\\040", " ")
-                .replace("\\011", "\t")
-                .replace("\\012", "\n")
-                .replace("\\134", "\\");
     }
 }

@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
+import org.quorate.input.IoErrors;
 import org.quorate.node.mode.PassiveMode;
 
 /** Runs one node in the foreground until it is stopped. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.home.DatabaseHeader;

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.fuse.kernel.LockFile;
+import org.quorate.input.IoErrors;
 import org.quorate.node.mode.PassiveMode;
 
 /**

@@ -28,7 +28,7 @@ class CommandAuditTest {
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port
             bundle:diag complete:__bundle complete:__node
             settings:__key settings:__pid settings:__value settings:list settings:show
-            ring:links ring:status shell:exit shell:help shell:json
+            shell:exit shell:help shell:json
             bench:await bench:latency bench:listen bench:pauses bench:throughput
             ha:members status:kv status:write transport:list
             """.strip().split("\\s+"));

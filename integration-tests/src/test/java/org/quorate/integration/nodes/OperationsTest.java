@@ -207,6 +207,7 @@ class OperationsTest {
         assertThat(run("ha-manager groupadd east --nodes n1").exitCode()).isZero();
         assertThat(run("ha-manager groupset east --delete nodes").exitCode()).isEqualTo(1);
         assertThat(run("ha-manager groupconfig").output()).contains("nodes n1");
+        assertThat(run("ha-manager groupremove east").exitCode()).isZero();
         assertThat(run("ha-manager add 5").exitCode()).isEqualTo(2);
         assertThat(run("ha-manager add 500").exitCode()).isEqualTo(1);
     }
@@ -251,9 +252,9 @@ class OperationsTest {
 
     @Test
     void haCommandsWarnAboutValuesWithoutEffect() throws Exception {
-        assertThat(run("ha add vm:900 state=ignored group=nope max-restart=2").output())
-                .contains("'nope'", "no option 'max-restart'");
-        Await.match("group=nope max-restart=\\*{3}: done", () -> get("cluster/log"));
+        assertThat(run("ha add vm:900 state=ignored group=nope color=2").output())
+                .contains("'nope'", "no option 'color'");
+        Await.match("group=nope color=\\*{3}: done", () -> get("cluster/log"));
         assertThat(run("ha remove vm:900").exitCode()).isZero();
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,7 @@ class SystemServiceTest {
         assertThat(lines("syslog.out"))
                 .anyMatch(line -> line.startsWith("<30>quorate[" + node.pid() + "]: node n1 (1) starts"));
 
+        Await.until("the cluster's node is ready", () -> Collections.frequency(lines("notify.out"), "READY=1") == 2);
         int starts = (int) lines("syslog.out").stream()
                 .filter(line -> line.contains("node n1 (1) starts"))
                 .count();
@@ -77,6 +79,10 @@ class SystemServiceTest {
         assertThat(lines("syslog.out"))
                 .filteredOn(line -> line.contains("node n1 (1) starts"))
                 .hasSizeGreaterThan(starts);
+        Await.until(
+                "the node is ready again",
+                () -> lines("notify.out").lastIndexOf("READY=1")
+                        > lines("notify.out").lastIndexOf("RELOADING=1"));
 
         var shared = directory.resolve("pve/corosync.conf");
         Await.until("the configuration is shared", () -> Files.exists(shared));

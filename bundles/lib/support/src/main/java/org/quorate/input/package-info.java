@@ -1,4 +1,4 @@
-/** Limits the input that Quorate's own bundles and programs hold in memory. */
+/** Limits the input that Quorate's own bundles and programs hold in memory, and describes input and I/O errors in messages. */
 @Export(attribute = "x-internal:=true")
 @Version("1.0.0")
 @NullMarked

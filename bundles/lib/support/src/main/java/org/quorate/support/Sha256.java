@@ -27,6 +27,11 @@ public final class Sha256 {
         return HexFormat.of().formatHex(create().digest(content));
     }
 
+    /** Returns the fingerprint of an encoded certificate or key, as OpenSSL prints it. */
+    public static String fingerprint(byte[] encoded) {
+        return HexFormat.ofDelimiter(":").withUpperCase().formatHex(create().digest(encoded));
+    }
+
     /** Returns the digest of a file of any size in lowercase hexadecimal digits. */
     public static String hex(Path file) throws IOException {
         try (var in = new DigestInputStream(Files.newInputStream(file), create())) {

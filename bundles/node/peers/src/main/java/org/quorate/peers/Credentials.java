@@ -11,17 +11,16 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.util.HexFormat;
 import java.util.UUID;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.quorate.access.CertificatesException;
 import org.quorate.access.NodeCertificates;
+import org.quorate.support.Sha256;
 
 /**
  * This node's key and certificate, with which it proves its identity on a connection.
@@ -58,7 +57,7 @@ final class Credentials {
     }
 
     String fingerprint() throws GeneralSecurityException {
-        return fingerprint(certificate.getEncoded());
+        return Sha256.fingerprint(certificate.getEncoded());
     }
 
     SSLContext serverContext() throws GeneralSecurityException {
@@ -88,7 +87,7 @@ final class Credentials {
             throws IOException, GeneralSecurityException {
         var in = new DataInputStream(socket.getInputStream());
         var encoded = part(in);
-        if (!fingerprint(encoded).equals(fingerprint)) {
+        if (!Sha256.fingerprint(encoded).equals(fingerprint)) {
             throw new GeneralSecurityException("the certificate is not the one that the node announced");
         }
         var publicKey = CertificateFactory.getInstance("X.509")
@@ -115,11 +114,5 @@ final class Credentials {
                     case "EC", "ECDSA" -> "SHA256withECDSA";
                     default -> key.getAlgorithm();
                 });
-    }
-
-    private static String fingerprint(byte[] encoded) throws GeneralSecurityException {
-        return HexFormat.ofDelimiter(":")
-                .withUpperCase()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded));
     }
 }

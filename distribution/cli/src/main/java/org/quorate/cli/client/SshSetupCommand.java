@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

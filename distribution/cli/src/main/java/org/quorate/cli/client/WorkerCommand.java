@@ -3,6 +3,7 @@ package org.quorate.cli.client;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
+import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
@@ -10,7 +11,6 @@ import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.Request;
 import org.quorate.provisioning.RequestCodec;
-import org.quorate.provisioning.home.IoErrors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,7 +27,7 @@ final class WorkerCommand implements Callable<Integer> {
             request =
                     RequestCodec.decode(new String(new LimitedInput(System.in).readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw StartException.environment("the request cannot be read: " + IoErrors.of(e));
+            throw StartException.environment("the request cannot be read: " + IoErrors.describe(e));
         } catch (ProvisioningException e) {
             throw ProvisioningBridge.translate(e);
         }

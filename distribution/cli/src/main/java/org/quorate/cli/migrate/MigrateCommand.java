@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.quorate.cli.client.NodeLocation;
 import org.quorate.cli.options.JsonOption;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.Distribution;
 import org.quorate.cli.options.JsonOption;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

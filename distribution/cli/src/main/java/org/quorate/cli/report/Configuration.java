@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.quorate.cli.transfer.Databases;
+import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.FileTrees;
-import org.quorate.launcher.IoErrors;
 import org.quorate.spi.store.StoreException;
 
 /** Selects and filters the configuration files of a report, and registers the node's secrets with the redactor. */

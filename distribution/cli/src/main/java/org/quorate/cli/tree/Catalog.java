@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.operations.declaration.CommandSyntax.Argument;

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.options.Range;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.TransportNames;
 import org.quorate.tools.bench.BenchOptions.Part;

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 
 /**

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.FileTrees;
-import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.bench.FileLoad.Operation;
 

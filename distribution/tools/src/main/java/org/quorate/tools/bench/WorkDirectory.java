@@ -3,8 +3,8 @@ package org.quorate.tools.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.FileTrees;
-import org.quorate.launcher.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.demo.DemoNode;
 

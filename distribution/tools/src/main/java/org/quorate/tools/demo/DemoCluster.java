@@ -15,7 +15,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
 import org.quorate.config.Problem;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.Mounts;
 import org.quorate.launcher.StartException;
 import org.quorate.tools.JsonOutput;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.cli.client.CommandClient;
-import org.quorate.launcher.IoErrors;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 
 /** Shows a VM that migrates live and is recovered after its node dies. */

@@ -1,5 +1,7 @@
 package org.quorate.history.service;
 
+import org.quorate.support.FileNames;
+
 /**
  * Paths as SQLite has text. A byte of a name that is not UTF-8 is a lone surrogate in the tree, which is no text to SQLite:
  * it is kept as a character of the last private plane.
@@ -10,7 +12,7 @@ final class Names {
     private Names() {}
 
     static String toText(String path) {
-        if (!hasSurrogates(path)) {
+        if (!FileNames.hasSurrogate(path)) {
             return path;
         }
         return path.codePoints()
@@ -21,7 +23,7 @@ final class Names {
     }
 
     static String fromText(String text) {
-        if (!hasSurrogates(text)) {
+        if (!FileNames.hasSurrogate(text)) {
             return text;
         }
         return text.codePoints()
@@ -30,15 +32,6 @@ final class Names {
                         : point)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-    }
-
-    private static boolean hasSurrogates(String text) {
-        for (int i = 0; i < text.length(); i++) { // no stream: it is asked for each change
-            if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     static boolean isAtOrBelow(String path, String folder) {

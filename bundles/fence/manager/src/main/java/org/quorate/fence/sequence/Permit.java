@@ -17,7 +17,8 @@ public final class Permit {
     public static Optional<String> refusal(FenceRequest request, boolean quorate, boolean self, boolean member) {
         if (!quorate) {
             return Optional.of("this partition is not quorate and cannot fence: the other nodes may still be running."
-                    + " If they are not, power off " + request.node() + " manually");
+                    + (request.action() == FenceAction.ON ? " Power on " : " If they are not, power off ")
+                    + request.node() + " manually; 'pvecm explain' shows how to regain quorum");
         }
         if (request.action() == FenceAction.ON) {
             return Optional.empty();

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -37,6 +35,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.rest.plugin.RouteProtection;
 import org.quorate.rest.request.GuardRequirement;
 import org.quorate.rest.request.RequestLimits;
+import org.quorate.support.Sha256;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -235,15 +234,9 @@ public final class HttpsSettings {
         var certificate = keys.getCertificate(keys.aliases().nextElement());
         write(keys, password.toCharArray());
         configure(password);
-        shown = Optional.of(fingerprint(certificate)); // the files may have changed again
+        shown = Optional.of(Sha256.fingerprint(certificate.getEncoded())); // the files may have changed again
         told = false;
         awaitServerStart(); // the next update replaces the key store
-    }
-
-    private static String fingerprint(Certificate certificate) throws GeneralSecurityException {
-        return HexFormat.ofDelimiter(":")
-                .withUpperCase()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
     }
 
     private KeyStore keys(char[] password) throws CertificatesException, InterruptedException {

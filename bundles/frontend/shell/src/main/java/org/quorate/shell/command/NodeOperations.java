@@ -27,6 +27,7 @@ import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.rest.Field;
+import org.quorate.support.FileNames;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */
@@ -94,17 +95,10 @@ public final class NodeOperations implements OperationProvider {
         String path = mount.toAbsolutePath().toString();
         try (var mounts = Files.lines(Path.of("/proc/self/mounts"))) {
             return mounts.map(line -> line.split(" "))
-                    .anyMatch(fields -> unescaped(fields[1]).equals(path) && fields[2].equals("fuse.quorate"));
+                    .anyMatch(fields ->
+                            FileNames.ofMountField(fields[1]).equals(path) && fields[2].equals("fuse.quorate"));
         } catch (IOException | UncheckedIOException _) {
             return false; // not a Linux; nothing is mounted there
         }
-    }
-
-    /** Blank, tab, newline and backslash stand there as octal numbers. */
-    private static String unescaped(String field) {
-        return field.replace("\\040", " ")
-                .replace("\\011", "\t")
-                .replace("\\012", "\n")
-                .replace("\\134", "\\");
     }
 }

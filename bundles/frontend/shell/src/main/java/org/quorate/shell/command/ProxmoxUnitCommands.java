@@ -33,7 +33,7 @@ public final class ProxmoxUnitCommands {
 
     private final BundleContext context;
     private final BundleCommands bundles;
-    private final RingLifecycleOperations ring;
+    private final RingOperations ring;
     private final NodeProcess process;
     private final Handovers handovers;
     private final Deque<Bundle> stopped = new ArrayDeque<>();
@@ -49,7 +49,7 @@ public final class ProxmoxUnitCommands {
     public ProxmoxUnitCommands(
             BundleContext context,
             @Reference BundleCommands bundles,
-            @Reference RingLifecycleOperations ring,
+            @Reference RingOperations ring,
             @Reference NodeProcess process,
             @Reference Handovers handovers) {
         this.context = context;
@@ -93,7 +93,7 @@ public final class ProxmoxUnitCommands {
             case "open-files" -> openFiles(steps);
             case "check-files" -> checkFiles();
             case "stop-ring" -> {
-                bundles.stop(RingLifecycleOperations.ENGINE_BUNDLE);
+                bundles.stop(RingOperations.ENGINE_BUNDLE);
                 LOG.log(Level.INFO, "corosync.service: this node has left the ring");
             }
             case "start-ring" -> {

@@ -80,6 +80,7 @@ class HaOperationsTest {
             ha-manager set vm:100 --max_restart= --max_relocate= --state= --delete group | update[RESOURCES, vm:100, {state=, group=, max_relocate=, max_restart=}, Optional.empty]
             ha-manager add 100 --max_restart= --failback= | configure[vm:100, {failback=1}, true]
             ha set ocf:web a=1 state=started a=2 state=stopped | configure[ocf:web, {a=2, state=stopped}, false]
+            ha set ocf:web SERVICE=a | configure[ocf:web, {SERVICE=a}, false]
             ha relocate ocf:web node_2 | relocate[ocf:web, node_2]
             ha maintenance disable n1 | maintenance[n1, false]
             """)
@@ -103,7 +104,7 @@ class HaOperationsTest {
             ha-manager set 100 --state stopped --digest= | 1 | --digest is empty
             ha-manager set web --state stopped | 2 | must be TYPE:NAME
             ha-manager groupremove a/b | 1 | no such ha group
-            ha set ocf:web SERVICE=ocf:db | 1 | is specified 2 times
+            ha set ocf:web SERVICE-ID=ocf:db | 1 | is specified 2 times
             ha disarm never | 1 | must be one of freeze, ignore
             ha remove ocf:web --purge --keep-running | 1 | cannot be combined
             """)

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.quorate.config.AuthKey;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.support.DurableFiles;
 
@@ -72,7 +73,7 @@ public record ClusterFiles(
                     ProvisioningException.USAGE,
                     e.problems().stream().map(Object::toString).toList());
         } catch (IOException e) {
-            throw ProvisioningException.environment(command + ": " + file + ": " + IoErrors.of(e));
+            throw ProvisioningException.environment(command + ": " + file + ": " + IoErrors.describe(e));
         }
     }
 

@@ -19,6 +19,7 @@ import org.quorate.clusterfs.tree.GuestConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.config.NodelistEdit;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.support.DurableFiles;
 
@@ -193,7 +194,7 @@ public record JoinTransaction(Path home) {
             change.run();
         } catch (IOException e) {
             throw ProvisioningException.environment(
-                    home + ": " + failure + ": " + IoErrors.of(e) + "; this is retried when the node starts");
+                    home + ": " + failure + ": " + IoErrors.describe(e) + "; this is retried when the node starts");
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.spi.store.StoreException;
 import org.quorate.support.DurableFiles;
@@ -83,7 +84,7 @@ public record LeaveTransaction(Path home) {
             }
             return new Decision(lines.getFirst(), backup().resolveSibling(lines.getLast()));
         } catch (IOException e) {
-            throw ProvisioningException.environment(marker + ": " + IoErrors.of(e));
+            throw ProvisioningException.environment(marker + ": " + IoErrors.describe(e));
         }
     }
 
@@ -181,7 +182,7 @@ public record LeaveTransaction(Path home) {
 
     private ProvisioningException failure(Exception e) {
         return ProvisioningException.environment(home + ": the node cannot be made standalone: "
-                + (e instanceof IOException io ? IoErrors.of(io) : e.getMessage())
+                + (e instanceof IOException io ? IoErrors.describe(io) : e.getMessage())
                 + "; fix this, then run 'pvecm leave' again");
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.quorate.access.PinnedServer;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.ProvisioningException;
-import org.quorate.provisioning.home.IoErrors;
 
 /** A client for the REST API of a member, authenticated by the fingerprint of its certificate. */
 final class ClusterApi {
@@ -182,7 +182,7 @@ final class ClusterApi {
 
     private ProvisioningException unreachable(IOException e) {
         return ProvisioningException.environment(fingerprintMismatch()
-                .orElse(address + " does not respond as the REST API of a node: " + IoErrors.of(e)));
+                .orElse(address + " does not respond as the REST API of a node: " + IoErrors.describe(e)));
     }
 
     private HttpsURLConnection connect(String method, String path) throws IOException {

@@ -15,10 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.Link;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
-import org.quorate.provisioning.home.IoErrors;
 import org.quorate.provisioning.home.JoinTransaction;
 
 /** Collects the obstacles to joining: on this machine, in the cluster, and in the network between them. */
@@ -153,7 +153,7 @@ final class JoinChecks {
                 (finding.failed() ? problems : warnings).add(finding.toString());
             }
         } catch (IOException e) {
-            warnings.add("the network is not measured: " + IoErrors.of(e));
+            warnings.add("the network is not measured: " + IoErrors.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw with(ProvisioningException.environment("interrupted; nothing was changed"));

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.access.Invitation;
+import org.quorate.input.IoErrors;
 import org.quorate.provisioning.Credentials;
 import org.quorate.provisioning.JoinRequest;
 import org.quorate.provisioning.Outcome;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
-import org.quorate.provisioning.home.IoErrors;
 import org.quorate.provisioning.home.JoinTransaction;
 import org.quorate.provisioning.home.LeaveTransaction;
 
@@ -107,7 +107,7 @@ final class JoinOperation {
         try {
             files.stage(name, configuration, response.getString("corosync_authkey", ""));
         } catch (IOException e) {
-            throw ProvisioningException.environment(COMMAND + ": " + local.home() + ": " + IoErrors.of(e));
+            throw ProvisioningException.environment(COMMAND + ": " + local.home() + ": " + IoErrors.describe(e));
         }
     }
 
@@ -168,7 +168,7 @@ final class JoinOperation {
                 return found;
             }
         } catch (IOException e) {
-            throw ProvisioningException.environment("the answer cannot be read: " + IoErrors.of(e));
+            throw ProvisioningException.environment("the answer cannot be read: " + IoErrors.describe(e));
         }
         throw ProvisioningException.environment("the certificate of that node has the fingerprint " + found
                 + ", which was not confirmed; if it is correct, answer yes or pass it with --fingerprint");
@@ -178,7 +178,7 @@ final class JoinOperation {
         try {
             return credentials.method() == Credentials.Method.PASSWORD ? credentials.secret() : prompts.password(host);
         } catch (IOException e) {
-            throw ProvisioningException.environment("the password cannot be read: " + IoErrors.of(e));
+            throw ProvisioningException.environment("the password cannot be read: " + IoErrors.describe(e));
         }
     }
 

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 import org.quorate.provisioning.ProvisioningException;
-import org.quorate.provisioning.home.IoErrors;
 import org.quorate.support.Programs;
 
 /** The member that a joining node contacts.
@@ -43,7 +43,7 @@ record JoinTarget(String address, Optional<String> fingerprint, Optional<String>
                     "the output of ssh is " + e.getMessage() + "; check the login scripts of " + target);
         } catch (IOException e) {
             throw ProvisioningException.environment(
-                    "ssh cannot be started: " + IoErrors.of(e) + "; install openssh-client");
+                    "ssh cannot be started: " + IoErrors.describe(e) + "; install openssh-client");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ProvisioningException.environment("interrupted; nothing was changed");

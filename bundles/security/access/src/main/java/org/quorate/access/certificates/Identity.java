@@ -3,8 +3,6 @@ package org.quorate.access.certificates;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateEncodingException;
@@ -12,13 +10,12 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.stream.Stream;
 import org.quorate.access.files.Pem;
+import org.quorate.support.Sha256;
 
 /** A private key and its certificate. */
 record Identity(PrivateKey key, X509Certificate certificate) {
-    private static final HexFormat PAIRS = HexFormat.ofDelimiter(":").withUpperCase();
 
     /** Returns the time until the certificate expires; negative if it has expired. */
     Duration remaining(Instant now) {
@@ -78,9 +75,9 @@ record Identity(PrivateKey key, X509Certificate certificate) {
 
     static String fingerprint(X509Certificate certificate) {
         try {
-            return PAIRS.formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
-        } catch (NoSuchAlgorithmException | CertificateEncodingException e) {
-            throw new AssertionError("every JDK has SHA-256, and a parsed certificate can be encoded", e);
+            return Sha256.fingerprint(certificate.getEncoded());
+        } catch (CertificateEncodingException e) {
+            throw new AssertionError("a parsed certificate can be encoded", e);
         }
     }
 

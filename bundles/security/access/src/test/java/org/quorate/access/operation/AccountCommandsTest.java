@@ -94,9 +94,9 @@ class AccountCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--password=long-secret, must be 0 or 1",
+        "--password=long-secret, without a value",
         "--password=no, without a value",
-        "--password long-secret, unexpected argument",
+        "--password long-secret, without a value",
         "--password, is empty"
     })
     void aVisibleOrEmptyPasswordCreatesNoUser(String option, String message) {

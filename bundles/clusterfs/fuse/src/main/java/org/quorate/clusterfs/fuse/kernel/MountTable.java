@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.support.FileNames;
 
 /** What is mounted, as the kernel tells this process. */
 final class MountTable {
@@ -29,7 +30,9 @@ final class MountTable {
         for (String line : lines) {
             String[] fields = line.split(" ");
             int hyphen = List.of(fields).indexOf("-");
-            if (hyphen > 4 && hyphen + 1 < fields.length && unescape(fields[4]).equals(path.toString())) {
+            if (hyphen > 4
+                    && hyphen + 1 < fields.length
+                    && FileNames.ofMountField(fields[4]).equals(path.toString())) {
                 found.add(fields[hyphen + 1]);
             }
         }
@@ -39,13 +42,5 @@ final class MountTable {
     /** Returns whether a process serves file systems of that type. The type of pmxcfs is plain {@code fuse}. */
     static boolean isFuse(String type) {
         return type.equals("fuse") || type.startsWith("fuse.");
-    }
-
-    /** Space, tab, newline and backslash are written as three octal digits. */
-    private static String unescape(String field) {
-        return field.replace("\\040", " ")
-                .replace("\\011", "\t")
-                .replace("\\012", "\n")
-                .replace("\\134", "\\");
     }
 }

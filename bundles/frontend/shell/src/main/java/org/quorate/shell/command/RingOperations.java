@@ -1,5 +1,6 @@
 package org.quorate.shell.command;
 
+import java.util.List;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -11,17 +12,20 @@ import org.quorate.node.NodeProcess;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.operations.QuorumWarning;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.RingStatus;
+import org.quorate.shell.result.LinkRow;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.operation.Alias;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.rest.Field;
 
-/** Leaves and rejoins the ring while the rest of the node keeps running. The unit {@code corosync} calls these commands. */
-@Component(service = {OperationProvider.class, RingLifecycleOperations.class})
-public final class RingLifecycleOperations implements OperationProvider {
+/** Shows the ring, and leaves and rejoins it while the rest of the node keeps running. The unit {@code corosync} calls these commands. */
+@Component(service = {OperationProvider.class, RingOperations.class})
+public final class RingOperations implements OperationProvider {
     static final String ENGINE_BUNDLE = "org.quorate.group";
     private static final String STANDALONE = "this node is not in a cluster, so it has no ring";
 
@@ -32,12 +36,37 @@ public final class RingLifecycleOperations implements OperationProvider {
 
     /** Creates the commands. */
     @Activate
-    public RingLifecycleOperations(
-            BundleContext context, @Reference BundleCommands bundles, @Reference NodeProcess process) {
+    public RingOperations(BundleContext context, @Reference BundleCommands bundles, @Reference NodeProcess process) {
         this.services = new Services(context);
         this.bundles = bundles;
         this.process = process;
         this.engine = String.valueOf(context.getProperty("quorate.engine"));
+    }
+
+    @Operation("Show the ring: id, phase, members, transport and counters.")
+    @Command("ring status")
+    @ReadOnly
+    public RingStatus status() throws CommandFailedException {
+        return ring().status();
+    }
+
+    @Operation("List the links to all nodes.")
+    @Command("ring links")
+    @ReadOnly
+    public List<LinkRow> links() throws CommandFailedException {
+        var service = ring();
+        var failures = service.authenticationFailures();
+        return LinkRow.of(service.status(), service.linkProblems()).stream()
+                .map(row -> row.with(failures))
+                .toList();
+    }
+
+    private ClusterRing ring() throws CommandFailedException {
+        return services.find(ClusterRing.class)
+                .orElseThrow(
+                        () -> new CommandFailedException(
+                                "the ring service is not available on this node; if it was stopped, run"
+                                        + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log"));
     }
 
     @Operation("Leave the ring until ring:start or the next restart of the node; files become read-only.")

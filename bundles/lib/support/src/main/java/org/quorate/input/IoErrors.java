@@ -1,4 +1,4 @@
-package org.quorate.launcher;
+package org.quorate.input;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
