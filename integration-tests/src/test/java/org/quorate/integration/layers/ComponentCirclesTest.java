@@ -2,6 +2,7 @@ package org.quorate.integration.layers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +23,46 @@ import org.w3c.dom.Element;
  * shows a reference as bound and never calls the method that binds it.
  */
 class ComponentCirclesTest {
-    private record Component(String name, Set<String> provides, Set<String> references) {}
+    private record Component(String name, Set<String> provides, Set<String> references, Set<String> mandatory) {
+        Component(String name, Set<String> provides, Set<String> references) {
+            this(name, provides, references, references);
+        }
+    }
 
     @Test
     void noComponentWaitsForItself() throws Exception {
         var components = components();
         assertThat(components).hasSizeGreaterThan(10);
         assertThat(circle(components)).isEmpty();
+    }
+
+    /**
+     * Such a registration activates its consumers within the constructor. If one of them also needs a declared service of the unfinished
+     * component, its activation fails and is not repeated.
+     */
+    @Test
+    void noProviderRegistersAMandatoryServiceInItsConstructor() throws Exception {
+        var components = components();
+        var mandatory = components.stream()
+                .flatMap(component -> component.mandatory().stream())
+                .toList();
+        var providers = components.stream()
+                .filter(component -> !component.provides().isEmpty())
+                .map(component -> "/" + component.name().replace('.', '/') + ".class")
+                .toList();
+        var registered = new ClassFileImporter()
+                        .withImportOption(location -> providers.stream().anyMatch(location::contains))
+                        .importPath("../bundles")
+                        .stream()
+                        .flatMap(type -> type.getConstructors().stream())
+                        .flatMap(constructor -> constructor.getMethodCallsFromSelf().stream())
+                        .filter(call -> call.getName().equals("registerService"))
+                        .flatMap(call -> call.getOrigin().getReferencedClassObjects().stream()
+                                .filter(service -> service.getLineNumber() == call.getLineNumber()))
+                        .toList();
+        assertThat(registered)
+                .isNotEmpty()
+                .noneMatch(service -> mandatory.contains(service.getValue().getName()));
     }
 
     @Test
@@ -109,14 +143,20 @@ class ComponentCirclesTest {
                 .newDocumentBuilder()
                 .parse(description.toFile())
                 .getDocumentElement();
-        return new Component(root.getAttribute("name"), interfaces(root, "provide"), interfaces(root, "reference"));
+        return new Component(
+                root.getAttribute("name"),
+                interfaces(root, "provide", ".*"),
+                interfaces(root, "reference", ".*"),
+                interfaces(root, "reference", "|1.*"));
     }
 
-    private static Set<String> interfaces(Element root, String tag) {
+    private static Set<String> interfaces(Element root, String tag, String cardinality) {
         var elements = root.getElementsByTagName(tag);
         var names = new HashSet<String>();
         IntStream.range(0, elements.getLength())
-                .mapToObj(i -> ((Element) elements.item(i)).getAttribute("interface"))
+                .mapToObj(i -> (Element) elements.item(i))
+                .filter(element -> element.getAttribute("cardinality").matches(cardinality))
+                .map(element -> element.getAttribute("interface"))
                 .forEach(names::add);
         return names;
     }

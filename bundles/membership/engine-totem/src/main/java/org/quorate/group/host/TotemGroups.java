@@ -54,7 +54,14 @@ import org.quorate.totem.service.Cfg;
  * engine that counts votes, and goes on without either when they are exchanged. A node with another engine has none.
  */
 @Component(
-        service = {ProcessGroups.class, ClusterRing.class, RingControl.class, ClusterReload.class, MetricSource.class})
+        service = {
+            ProcessGroups.class,
+            ClusterRing.class,
+            RingControl.class,
+            ClusterReload.class,
+            MetricSource.class,
+            TotemGroups.class
+        })
 public final class TotemGroups
         implements ProcessGroups, ClusterRing, RingControl, ClusterReload, MetricSource, SynchronousBundleListener {
     private static final System.Logger LOG = System.getLogger(TotemGroups.class.getName());
@@ -67,7 +74,6 @@ public final class TotemGroups
     private final RingIdJournal journal;
     private final RingHost host;
     private final Startup startup;
-    private final ServiceRegistration<ClientGroups> clients;
     private final ServiceRegistration<QuorumListener> tallies;
     private final int pid = (int) ProcessHandle.current().pid();
     private final OpenGroups<LocalProcess> groups = new OpenGroups<>();
@@ -122,7 +128,10 @@ public final class TotemGroups
         startup.afterwards(this::sayWhatIsMissing);
         host.execute(() -> host.schedule(SLOW_START, this::reportSlowStart));
         context.addBundleListener(this);
-        clients = context.registerService(ClientGroups.class, host.clients(), null);
+    }
+
+    ClientGroups clients() {
+        return host.clients();
     }
 
     private static NodeSettings settings(ActiveConfiguration configuration, NodeHome home, FatalErrors errors) {
@@ -227,7 +236,6 @@ public final class TotemGroups
 
     @Deactivate
     void close(BundleContext context) throws IOException {
-        clients.unregister();
         tallies.unregister();
         context.removeBundleListener(this);
         groups.all().forEach(process -> host.await(() -> process.expel("the ring is stopping")));
