@@ -82,6 +82,11 @@ public final class OperationCodec {
         return new ByteBuffer[] {header, ByteBuffer.wrap(checksum), body};
     }
 
+    /** Bytes of the message that writes to this path, without its data. */
+    public static int writeOverheadBytes(String path) {
+        return FrameCodec.NORMAL_BYTES + FIXED_BYTES + Strings.bytes(path).length;
+    }
+
     /** What a change asks for. Nothing of the frame's memory is kept. */
     public static Operation decode(Frame.Normal frame) throws MalformedException {
         var in = frame.body().duplicate().order(ByteOrder.LITTLE_ENDIAN);

@@ -32,4 +32,9 @@ public record Token(
 
     /** A request to send a packet again. */
     public record Retransmit(RingId ring, int seq) {}
+
+    /** The same token as another node sends it on. */
+    public Token forwardedBy(int node) {
+        return new Token(node, seq, tokenSeq, aru, aruNode, ring, backlog, sent, recovering, retransmits);
+    }
 }
