@@ -168,6 +168,15 @@ public final class CorosyncConf {
         return reread(ConfEditor.remove(lines, own(section), key));
     }
 
+    /** Returns a copy in which no section with this path has the key. */
+    public CorosyncConf withoutAll(String path, String key) {
+        var next = this;
+        for (int i = 0; i < sections(path).size(); i++) {
+            next = next.without(next.sections(path).get(i), key);
+        }
+        return next;
+    }
+
     /**
      * Adds a section after the last of the same name, or else at the end of the parent.
      *

@@ -143,15 +143,7 @@ final class KeyChanges {
             checkOwner(key);
         }
         int dot = key.indexOf('.');
-        return share(key, file -> without(file, key.substring(0, dot), key.substring(dot + 1)));
-    }
-
-    private static CorosyncConf without(CorosyncConf file, String section, String key) {
-        var changed = file;
-        for (int i = 0; i < file.sections(section).size(); i++) {
-            changed = changed.without(changed.sections(section).get(i), key);
-        }
-        return changed;
+        return share(key, file -> file.withoutAll(key.substring(0, dot), key.substring(dot + 1)));
     }
 
     private static void checkOwner(String key) throws KeyRefusedException {

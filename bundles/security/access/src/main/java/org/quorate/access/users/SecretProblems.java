@@ -17,6 +17,15 @@ final class SecretProblems {
     private SecretProblems() {}
 
     static List<FileProblem> ofPasswords(List<String> lines) {
+        return check(
+                lines, PASSWORD, "NAME:HASH:", "user, and the first valid hash applies even if another line is a lock");
+    }
+
+    static List<FileProblem> ofTokens(List<String> lines) {
+        return check(lines, TOKEN, "USER@REALM!NAME, a space and the secret", "token, and both secrets are accepted");
+    }
+
+    private static List<FileProblem> check(List<String> lines, Pattern syntax, String form, String duplicate) {
         var problems = new ArrayList<FileProblem>();
         var firstLines = new HashMap<String, Integer>();
         for (int number = 1; number <= lines.size(); number++) {
@@ -24,20 +33,16 @@ final class SecretProblems {
             if (AccountFileCheck.isSkipped(line)) {
                 continue;
             }
-            var parts = PASSWORD.matcher(line);
+            var parts = syntax.matcher(line);
             if (!parts.matches()) {
-                problems.add(ignored(number, line, "NAME:HASH:"));
-                continue;
-            }
-            var first = firstLines.putIfAbsent(parts.group(1), number);
-            var hash = parts.group(2);
-            if (first != null) {
-                problems.add(
-                        FileProblem.warning(
-                                number,
-                                "line " + first
-                                        + " has the same user, and the first valid hash applies even if another line is a lock; keep one line"));
-            } else if (!Passwords.HASH.matcher(hash).matches() && !hash.startsWith("!") && !hash.equals("*")) {
+                problems.add(FileProblem.warning(
+                        number,
+                        "the line is ignored; write " + form + " without indentation"
+                                + InvisibleCharacters.hint(line)));
+            } else if (firstLines.putIfAbsent(parts.group(1), number) instanceof Integer first) {
+                problems.add(FileProblem.warning(
+                        number, "line " + first + " has the same " + duplicate + "; keep one line"));
+            } else if (syntax.equals(PASSWORD) && !isHashOrLock(parts.group(2))) {
                 problems.add(FileProblem.warning(
                         number,
                         "the hash is not SHA-256 ($5$) or SHA-512 ($6$) crypt, so this user cannot log in; set the password again"
@@ -47,30 +52,7 @@ final class SecretProblems {
         return problems;
     }
 
-    static List<FileProblem> ofTokens(List<String> lines) {
-        var problems = new ArrayList<FileProblem>();
-        var firstLines = new HashMap<String, Integer>();
-        for (int number = 1; number <= lines.size(); number++) {
-            var line = lines.get(number - 1);
-            if (AccountFileCheck.isSkipped(line)) {
-                continue;
-            }
-            var parts = TOKEN.matcher(line);
-            if (!parts.matches()) {
-                problems.add(ignored(number, line, "USER@REALM!NAME, a space and the secret"));
-                continue;
-            }
-            var first = firstLines.putIfAbsent(parts.group(1), number);
-            if (first != null) {
-                problems.add(FileProblem.warning(
-                        number, "line " + first + " has the same token, and both secrets are accepted; keep one line"));
-            }
-        }
-        return problems;
-    }
-
-    private static FileProblem ignored(int number, String line, String form) {
-        return FileProblem.warning(
-                number, "the line is ignored; write " + form + " without indentation" + InvisibleCharacters.hint(line));
+    private static boolean isHashOrLock(String text) {
+        return Passwords.HASH.matcher(text).matches() || text.startsWith("!") || text.equals("*");
     }
 }

@@ -21,7 +21,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Caller;
 import org.quorate.access.LocalCredentials;
-import org.quorate.access.UserConfig;
+import org.quorate.access.RootCaller;
 import org.quorate.tree.TreeException;
 
 /**
@@ -41,23 +41,6 @@ public final class SignedCredentials implements LocalCredentials {
     private final TicketKeys keys;
     private final InstantSource clock;
     private volatile @Nullable KeyPair fallback;
-
-    private record Root() implements Caller {
-        @Override
-        public String getName() {
-            return UserConfig.ROOT;
-        }
-
-        @Override
-        public boolean isRoot() {
-            return true;
-        }
-
-        @Override
-        public boolean may(String privilege, String path) {
-            return true;
-        }
-    }
 
     /** Creates the service. */
     @Activate
@@ -114,7 +97,7 @@ public final class SignedCredentials implements LocalCredentials {
         if (modifies && !parts.group(2).equals("write")) {
             throw new AccessRefusedException("the local credential permits only reading");
         }
-        return new Root();
+        return new RootCaller();
     }
 
     private boolean isSigned(String text, String encoded) {

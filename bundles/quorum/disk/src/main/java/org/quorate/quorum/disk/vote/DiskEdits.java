@@ -12,7 +12,7 @@ final class DiskEdits {
 
     /** Names the disk, which makes the nodes verify it. Other keys of the section stay. */
     static CorosyncConf named(CorosyncConf file, Map<String, String> keys) {
-        var next = without(without(file, QuorumDiskOptions.SECTION, "device"), QuorumDiskOptions.SECTION, "label");
+        var next = file.withoutAll(QuorumDiskOptions.SECTION, "device").withoutAll(QuorumDiskOptions.SECTION, "label");
         for (var key : keys.entrySet()) {
             next = next.with(QuorumDiskOptions.SECTION + "." + key.getKey(), key.getValue());
         }
@@ -21,7 +21,7 @@ final class DiskEdits {
 
     /** Makes the vote count, in place of {@code two_node}. */
     static CorosyncConf voting(CorosyncConf file) {
-        var next = without(votes(file) ? file : expecting(file, 1), "quorum", "two_node");
+        var next = (votes(file) ? file : expecting(file, 1)).withoutAll("quorum", "two_node");
         return next.with(DEVICE + ".model", QuorumDiskOptions.MODEL).with(DEVICE + ".votes", "1");
     }
 
@@ -63,13 +63,5 @@ final class DiskEdits {
                 .map(votes -> Math.max(2, Long.parseLong(votes)) + difference) // two_node allows 1
                 .map(votes -> file.with("quorum.expected_votes", String.valueOf(votes)))
                 .orElse(file);
-    }
-
-    private static CorosyncConf without(CorosyncConf file, String path, String key) {
-        var next = file;
-        for (int i = 0; i < next.sections(path).size(); i++) {
-            next = next.without(next.sections(path).get(i), key);
-        }
-        return next;
     }
 }
