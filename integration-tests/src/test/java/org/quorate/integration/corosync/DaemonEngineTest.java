@@ -16,6 +16,7 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void whenItsDaemonDiesANodeIsReadOnlyUntilTheDaemonIsBack() throws Exception {
         var node = cluster().node(2);
         assertThat(node.shell("tree:mkdir /before").exitCode()).isZero();

@@ -28,6 +28,7 @@ class RunningNodeTest {
     Path folder;
 
     @Test
+    @Tag("extended")
     void garbageOfAMemberIsCountedAndNothingElseHappens() throws Exception {
         try (var node = start()) {
             var ring = node.shell("node:state").output();
@@ -113,6 +114,7 @@ class RunningNodeTest {
     }
 
     @Test
+    @Tag("extended")
     void aTransportThatNobodyHasIsNamedWithThoseThatThereAre() throws Exception {
         try (var node = start()) {
             var ring = "org.quorate.group";

@@ -116,6 +116,7 @@ class ProxmoxHostTest {
 
     @Test
     @Order(2)
+    @Tag("extended")
     void theOriginalsReturnIfTheNodeCannotStart() {
         hosts.withoutHa(1, """
                 printf '[Service]\\nEnvironment=QUORATE_JAVA_OPTS=-Xinvalid\\n' >/etc/systemd/system/quorate.service.d/unusable.conf
@@ -230,6 +231,7 @@ class ProxmoxHostTest {
 
     @Test
     @Order(9)
+    @Tag("extended")
     void aSickNodeIsQuarantined() {
         machines.type(3, STOP_HA);
         hosts.limitPacketSize(3, "300");
@@ -355,6 +357,7 @@ class ProxmoxHostTest {
 
     @Test
     @Order(16)
+    @Tag("extended")
     void invalidSettingsAndAnInvalidConfigurationLeaveTheFilesReadable() {
         hosts.undisturbed(4, """
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
@@ -431,6 +434,7 @@ class ProxmoxHostTest {
 
     @Test
     @Order(20)
+    @Tag("extended")
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
         hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
         hosts.assertRunsQuorate(4);

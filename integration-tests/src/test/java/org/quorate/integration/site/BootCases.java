@@ -41,6 +41,7 @@ interface BootCases {
     }
 
     @Test
+    @Tag("extended")
     default void guestsShutDownBeforeTheirStorageEvenIfTheNodeWasStopped() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -129,6 +130,7 @@ interface BootCases {
     }
 
     @Test
+    @Tag("extended")
     default void aFileSystemThatHangsBlocksOnlyItsOwnGuests() {
         try (var host = new StorageHost(site())) {
             var node = host.node();

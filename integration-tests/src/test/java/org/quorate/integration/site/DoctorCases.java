@@ -57,6 +57,7 @@ interface DoctorCases {
     }
 
     @Test
+    @Tag("extended")
     default void doctorReportsAHostNameOnLoopback() {
         var n1 = site().node(1);
         try {

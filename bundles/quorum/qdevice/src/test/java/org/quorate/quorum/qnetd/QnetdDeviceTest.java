@@ -456,6 +456,7 @@ class QnetdDeviceTest {
     }
 
     @Test
+    @Tag("extended")
     void anotherClusterIsRefused() throws Exception {
         certify("other");
         arbitrate("req");
