@@ -306,7 +306,8 @@ class ProceduresTest {
     private void createOnSeparateNetwork() {
         machines.type(1, "pvecm create demo -bindnet0_addr 10.10.10.1 -ring0_addr n1-corosync");
         cluster.join(2, "192.168.15.1 -ring0_addr n2-corosync");
-        var invitation = machines.type(1, "pvecm token | tail -n 1").strip();
+        var invitation =
+                machines.type(1, "pvecm token | sed -n 's, --home DIR,,p'").strip();
         machines.type(3, invitation + " --link0 10.10.10.3");
         cluster.awaitVotes(1, 3);
         assertThat(machines.type(1, "cat /etc/pve/corosync.conf"))

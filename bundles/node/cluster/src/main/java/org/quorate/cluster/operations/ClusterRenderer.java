@@ -59,7 +59,8 @@ public final class ClusterRenderer implements ResultRenderer {
                 .map(link -> "--link" + link.getKey() + " ADDRESS in the network of " + link.getValue())
                 .collect(Collectors.joining(", "));
         return "Run this on the joining node before " + invitation.expires() + ", with " + links
-                + ".\npvecm add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
+                + ".\nDIR is that node's home; omit the option for the packaged service.\n"
+                + "pvecm --home DIR add " + invitation.address() + " --fingerprint " + invitation.fingerprint()
                 + " --token "
                 + invitation.token() + "\n";
     }
