@@ -133,7 +133,6 @@ class SelfFencingTest {
     /** The watchdog is a file, so killing the process takes the place of the reset. */
     @Test
     @Order(5)
-    @Tag("extended")
     void theReasonForAResetIsInTheTimelineAfterTheRestart() throws Exception {
         int node = services.runsOn("a").getFirst();
         awaitFood(node);

@@ -116,7 +116,6 @@ class ProxmoxHostTest {
 
     @Test
     @Order(2)
-    @Tag("extended")
     void theOriginalsReturnIfTheNodeCannotStart() {
         hosts.withoutHa(1, """
                 printf '[Service]\\nEnvironment=QUORATE_JAVA_OPTS=-Xinvalid\\n' >/etc/systemd/system/quorate.service.d/unusable.conf
@@ -357,7 +356,6 @@ class ProxmoxHostTest {
 
     @Test
     @Order(16)
-    @Tag("extended")
     void invalidSettingsAndAnInvalidConfigurationLeaveTheFilesReadable() {
         hosts.undisturbed(4, """
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
