@@ -1,16 +1,12 @@
 package org.quorate.launcher;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.quorate.support.FileNames;
+import org.quorate.support.MountTable;
 
 /** What a node that was killed leaves behind: a mount on which nobody answers. */
 public final class Mounts {
-    private static final Path TABLE = Path.of("/proc/self/mounts");
-
     private Mounts() {}
 
     /** Whether a node of this user may mount its tree. */
@@ -24,7 +20,7 @@ public final class Mounts {
     }
 
     public static boolean mounted(Path folder) {
-        return mounted(TABLE, folder);
+        return mounted(MountTable.OWN.file(), folder);
     }
 
     /**
@@ -33,11 +29,9 @@ public final class Mounts {
      * @param table the mounts of a process, {@code /proc/PID/mounts}
      */
     public static boolean mounted(Path table, Path folder) {
-        try (Stream<String> lines = Files.lines(table)) {
-            String path = folder.toString();
-            return lines.map(line -> line.split(" ")[1])
-                    .anyMatch(field -> FileNames.ofMountField(field).equals(path));
-        } catch (IOException | UncheckedIOException _) {
+        try {
+            return !new MountTable(table).typesAt(folder).isEmpty();
+        } catch (IOException _) {
             return false; // no Linux, no mount
         }
     }

@@ -51,6 +51,7 @@ class SystemServiceTest {
         assertThat(early.exitCode()).isOne();
         assertThat(early.output()).contains("timed out after 1 s");
 
+        Files.createSymbolicLink(directory.resolve("pve"), Files.createDirectory(directory.resolve("mount")));
         var node = start(home);
         Await.until("the node is ready", () -> lines("notify.out").contains("READY=1"));
         assertThat(directory.resolve("pve/.version")).exists();

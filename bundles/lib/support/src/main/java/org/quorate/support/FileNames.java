@@ -46,14 +46,6 @@ public final class FileNames {
         return out.toByteArray();
     }
 
-    /** Returns the path in a field of {@code /proc/self/mounts} or {@code mountinfo}. */
-    public static String ofMountField(String field) {
-        return field.replace("\\040", " ")
-                .replace("\\011", "\t")
-                .replace("\\012", "\n")
-                .replace("\\134", "\\");
-    }
-
     /** Returns whether the name contains a surrogate, which may stand for an invalid byte. */
     public static boolean hasSurrogate(String name) {
         for (int i = 0; i < name.length(); i++) {

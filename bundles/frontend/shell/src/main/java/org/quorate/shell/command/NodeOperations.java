@@ -1,9 +1,5 @@
 package org.quorate.shell.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -27,7 +23,7 @@ import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.rest.Field;
-import org.quorate.support.FileNames;
+import org.quorate.support.MountTable;
 import org.quorate.tree.ClusterTree;
 
 /** The node as a whole. */
@@ -67,7 +63,7 @@ public final class NodeOperations implements OperationProvider {
                         .map(tree -> tree.status().phase())
                         .orElse("none"),
                 home.mount(),
-                home.mount().filter(NodeOperations::mounted).isPresent());
+                home.mount().filter(MountTable.OWN::hasQuorateAt).isPresent());
     }
 
     @Operation("Stop this node.\nThe command returns before the orderly shutdown has ended.")
@@ -89,16 +85,5 @@ public final class NodeOperations implements OperationProvider {
             throws CommandFailedException {
         QuorumGuard.checkStop(context, services, yes);
         services.require(NodeProcess.class, "launcher").startAgain();
-    }
-
-    private static boolean mounted(Path mount) {
-        String path = mount.toAbsolutePath().toString();
-        try (var mounts = Files.lines(Path.of("/proc/self/mounts"))) {
-            return mounts.map(line -> line.split(" "))
-                    .anyMatch(fields ->
-                            FileNames.ofMountField(fields[1]).equals(path) && fields[2].equals("fuse.quorate"));
-        } catch (IOException | UncheckedIOException _) {
-            return false; // not a Linux; nothing is mounted there
-        }
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.health.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -188,14 +187,6 @@ class ChecksTest {
                         "WARNING cluster merge 7 has 1 conflict",
                         "WARNING cluster n3: not running",
                         "WARNING cluster the cluster file system has reached 85% of max.bytes (1000)");
-    }
-
-    @Test
-    void onlyAMountOfQuorateAtThatPathCounts() {
-        var table = "q /mnt/a\\040b fuse.quorate rw 0 0\n/dev/fuse /etc/pve fuse rw 0 0\n";
-        assertThat(MountCheck.lists(table, Path.of("/mnt/a b"))).isTrue();
-        assertThat(MountCheck.lists(table, Path.of("/mnt/a"))).isFalse();
-        assertThat(MountCheck.lists(table, Path.of("/etc/pve"))).isFalse();
     }
 
     @Test

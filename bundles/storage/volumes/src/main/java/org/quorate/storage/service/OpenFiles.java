@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.support.LocalFiles;
+import org.quorate.support.MountTable;
 
 /**
  * Finds what has a volume open on this machine, whatever the configurations say and whoever started it. Only a file with the volume's name
@@ -73,7 +74,7 @@ record OpenFiles(Path path) {
                 .map(line -> line.split(" ", 6))
                 .anyMatch(fields -> fields.length == 6
                         && fields[3].endsWith("/" + name(path))
-                        && isThis(Path.of(process + "/root" + fields[4].replace("\\040", " "))));
+                        && isThis(Path.of(process + "/root" + MountTable.unescape(fields[4]))));
     }
 
     private boolean isThis(Path other) {

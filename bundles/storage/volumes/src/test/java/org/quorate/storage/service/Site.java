@@ -20,6 +20,7 @@ import org.quorate.storage.Volumes;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.Mounts;
 import org.quorate.storage.driver.StorageTools;
+import org.quorate.support.MountTable;
 
 /** A cluster file system in memory, and nodes whose programs and mount table are files of the test. */
 final class Site {
@@ -61,7 +62,7 @@ final class Site {
                 name,
                 LocalPaths.below(directory.resolve(name)),
                 new StorageTools(path),
-                new Mounts(directory.resolve("mounts"), directory.resolve("fstab")));
+                new Mounts(new MountTable(directory.resolve("mounts")), directory.resolve("fstab")));
     }
 
     /** Installs a script that records its command line and then runs in the directory of the test. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.quorate.support.MountTable;
 import org.quorate.support.Programs;
 
 /**
@@ -62,11 +63,11 @@ public final class MountGuard implements AutoCloseable {
     /** Detaching a dead mount first would expose the directory for a moment, so it is reached through a copy of its parent's mount. */
     private static int openBeneathMounts(MountPoint point) throws IOException, MountException {
         var path = point.path();
-        var types = MountTable.typesAt(path);
+        var types = MountTable.OWN.typesAt(path);
         if (types.isEmpty()) {
             point.createDirectory();
         }
-        int parent = types.stream().allMatch(MountTable::isFuse)
+        int parent = types.stream().allMatch(MountPoint::isFuse)
                 ? MountCalls.Directories.cloneMount(
                         path.resolve("..").normalize().toString())
                 : -1;

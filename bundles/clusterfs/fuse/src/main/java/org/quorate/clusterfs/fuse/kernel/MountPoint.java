@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.clusterfs.fuse.protocol.Errno;
+import org.quorate.support.MountTable;
 
 /** The directory at which the cluster file system is mounted. Used by one thread at a time. */
 public final class MountPoint {
     /** Type in {@code mount} and {@code df -T}. */
-    public static final String TYPE = "fuse.quorate";
+    public static final String TYPE = MountTable.QUORATE;
 
     private static final Logger LOG = System.getLogger(MountPoint.class.getName());
     private static final String SOURCE = "quorate";
@@ -60,7 +61,7 @@ public final class MountPoint {
                 Files.createDirectories(parent);
             }
             path = parent.toRealPath().resolve(path.getFileName());
-            if (!MountTable.typesAt(path).isEmpty() || !Files.isSymbolicLink(path)) {
+            if (!MountTable.OWN.typesAt(path).isEmpty() || !Files.isSymbolicLink(path)) {
                 return new MountPoint(path);
             }
             path = path.resolveSibling(Files.readSymbolicLink(path)).normalize();
@@ -118,7 +119,7 @@ public final class MountPoint {
     /** Returns whether the mount table lists a node's mount here. Assumes so if the table cannot be read. */
     public boolean isMounted() {
         try {
-            return MountTable.typesAt(path).contains(TYPE);
+            return MountTable.OWN.typesAt(path).contains(TYPE);
         } catch (IOException _) {
             return true;
         }
@@ -127,8 +128,8 @@ public final class MountPoint {
     /** Detaches dead FUSE mounts, and returns whether there were any. */
     boolean detachStale() throws IOException, MountException {
         for (int layer = 0; ; layer++) {
-            var types = MountTable.typesAt(path);
-            if (types.isEmpty() || !MountTable.isFuse(types.getLast())) {
+            var types = MountTable.OWN.typesAt(path);
+            if (types.isEmpty() || !isFuse(types.getLast())) {
                 return layer > 0;
             }
             if (served()) {
@@ -179,5 +180,10 @@ public final class MountPoint {
         return names.size() > MAX_REPORTED_NAMES
                 ? String.join(", ", names.subList(0, MAX_REPORTED_NAMES)) + " and more"
                 : String.join(", ", names);
+    }
+
+    /** Returns whether a process serves file systems of that type. The type of pmxcfs is plain {@code fuse}. */
+    static boolean isFuse(String type) {
+        return type.equals("fuse") || type.startsWith("fuse.");
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.fuse.kernel;
 
 import java.lang.foreign.Arena;
+import org.quorate.support.MountTable;
 
 /** Waits for changes of the mount table. Confined to one thread, except for {@link #wake}. */
 public final class MountWatch implements AutoCloseable {
@@ -24,7 +25,7 @@ public final class MountWatch implements AutoCloseable {
 
     private synchronized void open() {
         close();
-        table = MountCalls.open(MountTable.SOURCE.toString(), MountCalls.O_RDONLY | MountCalls.O_CLOEXEC);
+        table = MountCalls.open(MountTable.OWN.file().toString(), MountCalls.O_RDONLY | MountCalls.O_CLOEXEC);
         wakeup = MountCalls.eventfd();
     }
 

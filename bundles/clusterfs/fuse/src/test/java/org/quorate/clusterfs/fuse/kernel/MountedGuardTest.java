@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.support.MountTable;
 
 /** The directory beneath the mount, on the real kernel. */
 @Timeout(60)
@@ -54,9 +55,9 @@ class MountedGuardTest {
                     .isZero();
         }
         try (var _ = protect()) {
-            assertThat(MountTable.typesAt(directory)).containsExactly("fuse");
+            assertThat(MountTable.OWN.typesAt(directory)).containsExactly("fuse");
             MountPoint.prepare(directory);
-            assertThat(MountTable.typesAt(directory)).isEmpty();
+            assertThat(MountTable.OWN.typesAt(directory)).isEmpty();
             assertProtected();
         }
     }
