@@ -60,9 +60,9 @@ class SystemServiceTest {
 
         var created = PROGRAM.run("pvecm", "--home", home, "create", "service", "--link0", ADDRESS);
         assertThat(created.exitCode()).as(created.output()).isZero();
-        assertThat(PROGRAM.run("wait-quorate", "--home", home, "--timeout", "60")
-                        .exitCode())
-                .isZero();
+        var waited = PROGRAM.run("wait-quorate", "--home", home, "--timeout", "60", "--json");
+        assertThat(waited.exitCode()).as(waited.output()).isZero();
+        assertThat(waited.output()).contains("\"quorate\":true", "\"mounted\":true");
         Await.until(
                 "the status names the members",
                 () -> lines("notify.out").contains("STATUS=quorate, 1 of 1 votes; members: n1"));

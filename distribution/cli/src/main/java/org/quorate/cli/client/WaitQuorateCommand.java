@@ -2,6 +2,7 @@ package org.quorate.cli.client;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +38,9 @@ public final class WaitQuorateCommand implements Callable<Integer> {
     @Range(min = 0, max = Integer.MAX_VALUE)
     private int timeoutSeconds;
 
+    @Option(names = "--json", description = "Then print the result of 'quorate node state --json'.")
+    private boolean json;
+
     private volatile String reason = "the node does not respond";
 
     /** Creates the command. */
@@ -50,6 +54,11 @@ public final class WaitQuorateCommand implements Callable<Integer> {
         Thread.ofPlatform().daemon().name("wait-quorate").start(waiting);
         try {
             return timeoutSeconds == 0 ? waiting.get() : waiting.get(timeoutSeconds, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StartException failure) {
+                throw failure;
+            }
+            throw e;
         } catch (TimeoutException _) {
             throw StartException.environment("timed out after " + timeoutSeconds + " s: " + reason);
         } finally {
@@ -57,7 +66,7 @@ public final class WaitQuorateCommand implements Callable<Integer> {
         }
     }
 
-    private int await(Path directory) throws InterruptedException {
+    private int await(Path directory) throws InterruptedException, StartException {
         long begun = System.nanoTime();
         var reported = "";
         for (var missing = probe(directory); missing.isPresent(); missing = probe(directory)) {
@@ -68,7 +77,7 @@ public final class WaitQuorateCommand implements Callable<Integer> {
             }
             Thread.sleep(POLL);
         }
-        return 0;
+        return json ? CommandClient.call(directory, "node:state", List.of(), true) : 0;
     }
 
     private static Optional<String> probe(Path directory) {
