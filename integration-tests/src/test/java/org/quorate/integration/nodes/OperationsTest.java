@@ -278,6 +278,7 @@ class OperationsTest {
                         run("ha status").output(),
                         run("ha-manager config").output(),
                         shell("help ha").output(),
+                        run("settings show org.quorate.ha").output(),
                         run("pvesh usage /cluster/ha/resources").output(),
                         run("pvesh get /cluster/ha/resources").output()))
                 .allSatisfy(text -> assertThat(text).contains(answer.formatted("ha")));

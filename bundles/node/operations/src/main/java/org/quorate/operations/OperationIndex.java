@@ -22,9 +22,9 @@ public record OperationIndex(List<Entry> entries) {
     public static final OperationIndex INSTALLED = read(System.getProperty("quorate.distribution"));
 
     /**
-     * One route or shell command.
+     * One route, shell command or PID of settings.
      *
-     * @param kind {@code route}, {@code command}, or {@code gogo} for a command that is not an operation
+     * @param kind {@code route}, {@code command}, {@code pid}, or {@code gogo} for a command that is not an operation
      */
     public record Entry(String kind, String name, String component, String bundle, String feature) {
         /** Returns the path of a route. */
@@ -76,7 +76,7 @@ public record OperationIndex(List<Entry> entries) {
     /** Explains why a built-in command, given as {@code scope:name}, is not registered; empty for any other name. */
     public Optional<String> absence(String command) {
         return entries.stream()
-                .filter(entry -> entry.name.equals(command))
+                .filter(entry -> entry.name.equals(command) && !entry.kind.equals("pid"))
                 .findFirst()
                 .map(entry -> NodeFeatures.absence(entry.feature));
     }

@@ -52,6 +52,12 @@ record ComponentDescription(String bundle, String feature, Element xml) {
         return xml.getAttribute("name");
     }
 
+    /** Returns the PIDs of the component, except the default, which is the name of its class. */
+    Stream<String> pids() {
+        return Stream.of((name() + " " + xml.getAttribute("configuration-pid")).split(" +"))
+                .filter(pid -> pid.matches("[^A-Z]+"));
+    }
+
     /** Loads the class from the class path, without initializing it. */
     Class<?> implementation() throws ClassNotFoundException {
         return Class.forName(

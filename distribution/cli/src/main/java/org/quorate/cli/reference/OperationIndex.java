@@ -22,7 +22,7 @@ import org.quorate.spi.operation.OperationProvider;
 
 /**
  * Collects the routes and commands of the built-in bundles, and writes the {@link Catalog}, {@code share/openapi.json} and
- * {@code lib/operations.tsv}. The fields of the latter are the kind ({@code route}, {@code command} or {@code gogo}), name, component, bundle
+ * {@code lib/operations.tsv}. The fields of the latter are the kind ({@code route}, {@code command}, {@code gogo} or {@code pid}), name, component, bundle
  * and feature. A route also has its operation, permission and summary.
  */
 final class OperationIndex {
@@ -38,6 +38,7 @@ final class OperationIndex {
      * @throws IllegalArgumentException if a declaration is invalid, or its name is taken
      */
     void add(ComponentDescription component) throws ClassNotFoundException {
+        component.pids().forEach(pid -> lines.add(line("pid", pid, component)));
         if (component.provides(OperationProvider.class)) {
             var declarations = Declarations.of(component.implementation());
             declarations.routes().forEach(route -> addRoute(component, route));

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.felix.metatype.AD;
@@ -20,6 +21,8 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.metatype.AttributeDefinition;
 import org.osgi.service.metatype.MetaTypeService;
+import org.quorate.node.demand.NodeFeatures;
+import org.quorate.operations.OperationIndex;
 
 /**
  * Reads the Metatype documents of the installed bundles. Felix's reader is used instead of the service, which does not reveal ranges and
@@ -56,6 +59,16 @@ record SettingTypes(BundleContext context) {
             }
         }
         return all;
+    }
+
+    /** Explains why the built-in bundle that uses a PID is not installed; empty for any other PID. */
+    Optional<String> absence(String pid) {
+        return OperationIndex.INSTALLED.entries().stream()
+                .filter(entry -> entry.kind().equals("pid") && entry.name().equals(pid))
+                .filter(entry -> Arrays.stream(context.getBundles())
+                        .noneMatch(bundle -> entry.bundle().equals(bundle.getSymbolicName())))
+                .map(entry -> NodeFeatures.absence(entry.feature()))
+                .findFirst();
     }
 
     private static Map<String, Described> describe(String bundle, @Nullable MetaData document) {

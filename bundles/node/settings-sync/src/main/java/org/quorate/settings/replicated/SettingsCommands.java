@@ -188,8 +188,8 @@ public final class SettingsCommands {
         var parts = String.valueOf(pid).split("~", 2);
         var described = types.all().get(parts[0]);
         if (described == null || !described.factory() && parts.length > 1) {
-            throw new CommandFailedException("no bundle describes the PID " + pid
-                    + "; see settings:list, and feature:list for disabled features");
+            throw new CommandFailedException(
+                    types.absence(parts[0]).orElse("no bundle describes the PID " + pid + "; see settings:list"));
         }
         if (described.factory() && (parts.length == 1 || !parts[1].matches("[A-Za-z0-9._-]+"))) {
             throw new CommandFailedException(parts[0] + " is a factory; use " + parts[0]
