@@ -149,7 +149,10 @@ class LeakTest {
             var before = measure();
             run(update + COMMANDS); // loads what the first update needs
             before = awaitReturnTo(before);
-            run(update.repeat(100) + COMMANDS);
+            for (int batch = 0; batch < 10; batch++) {
+                run(update.repeat(10)); // A command has a time limit.
+            }
+            run(COMMANDS);
             var after = awaitReturnTo(before);
             System.out.printf(
                     "%s: threads %d -> %d, heap %d -> %d KiB%n",
