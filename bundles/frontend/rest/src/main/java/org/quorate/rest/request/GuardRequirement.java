@@ -6,6 +6,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.Hashtable;
 import java.util.Map;
 import java.util.Objects;
@@ -31,23 +33,6 @@ public final class GuardRequirement {
         }
     }
 
-    private static final class FilterLoader extends ClassLoader {
-        FilterLoader() {
-            super(ContainerRequestFilter.class.getClassLoader());
-        }
-
-        ContainerRequestFilter create() throws IOException, ReflectiveOperationException {
-            var original = UnguardedRefusal.class;
-            try (var in = Objects.requireNonNull(original.getResourceAsStream(original.getSimpleName() + ".class"))) {
-                byte[] code = in.readAllBytes();
-                return defineClass(original.getName(), code, 0, code.length)
-                        .asSubclass(ContainerRequestFilter.class)
-                        .getConstructor()
-                        .newInstance();
-            }
-        }
-    }
-
     private GuardRequirement() {}
 
     /** Registers the filter, unless an earlier start has. Call it before the server is configured. */
@@ -59,12 +44,23 @@ public final class GuardRequirement {
             if (owner.getAllServiceReferences(null, "(" + GUARDED + "=true)") == null) {
                 owner.registerService(
                         ContainerRequestFilter.class,
-                        new FilterLoader().create(),
+                        createFilter(),
                         new Hashtable<>(
                                 Map.of(JakartarsWhiteboardConstants.JAKARTA_RS_EXTENSION, true, GUARDED, true)));
             }
         } catch (InvalidSyntaxException | IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** Uses the JDK's class loader, because a subclass would keep this revision of the bundle in memory. */
+    private static ContainerRequestFilter createFilter() throws IOException, ReflectiveOperationException {
+        var root = FrameworkUtil.getBundle(GuardRequirement.class).getEntry("/");
+        try (var loader = new URLClassLoader(new URL[] {root}, ContainerRequestFilter.class.getClassLoader())) {
+            return loader.loadClass(UnguardedRefusal.class.getName())
+                    .asSubclass(ContainerRequestFilter.class)
+                    .getConstructor()
+                    .newInstance();
         }
     }
 }
