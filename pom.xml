@@ -604,7 +604,8 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-requires-automatic,-options</arg>
+              <!-- Without "path": the Class-Path headers of the programs are valid only in the distribution. -->
+              <arg>-Xlint:all,-path,-processing,-classfile,-requires-automatic,-options</arg>
               <arg>-Werror</arg>
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
