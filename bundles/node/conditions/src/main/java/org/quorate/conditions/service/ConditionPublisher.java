@@ -21,6 +21,7 @@ import org.osgi.framework.hooks.service.EventListenerHook;
 import org.osgi.framework.hooks.service.FindHook;
 import org.osgi.framework.hooks.service.ListenerHook;
 import org.osgi.service.condition.Condition;
+import org.quorate.containment.ConditionStates;
 
 /**
  * Publishes one condition to the bundles that track it. Each bundle gets a registration that only it can see, so that a component that
@@ -124,6 +125,7 @@ final class ConditionPublisher implements ListenerHook, FindHook, EventListenerH
         var properties = FrameworkUtil.asDictionary(Map.of(Condition.CONDITION_ID, id, AUDIENCE, bundle.getBundleId()));
         var subscriber =
                 new Subscriber(bundle, id, timeout, service -> context.registerService(types, service, properties));
+        ConditionStates.add(subscriber);
         subscriber.set(condition);
         return new Audience(subscriber, new HashSet<>());
     }

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.condition.Condition;
+import org.quorate.containment.ConditionStates;
+import org.quorate.containment.ConditionStates.State;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.containment.PluginQueue;
 
@@ -14,16 +16,19 @@ import org.quorate.containment.PluginQueue;
  * Registers a condition for one bundle. The framework activates and deactivates that bundle's components on the registering thread, so each
  * bundle has a thread of its own.
  */
-final class Subscriber {
+final class Subscriber implements ConditionStates.Subscription {
     /** Each event applies the latest state, so events may be dropped. */
     private static final int CAPACITY = 1000;
 
+    private final Bundle bundle;
+    private final String id;
     private final Function<Condition, ServiceRegistration<?>> register;
     private final PluginQueue queue;
 
     private @Nullable Condition wanted;
     private @Nullable Condition registered;
     private @Nullable ServiceRegistration<?> registration;
+    private boolean activated;
     private boolean retired;
 
     Subscriber(Bundle bundle, String id, Duration timeout, Function<Condition, ServiceRegistration<?>> register) {
@@ -31,6 +36,8 @@ final class Subscriber {
                 String.valueOf(bundle.getSymbolicName()), bundle.getVersion().toString(), false);
         this.queue = new PluginQueue(origin, "activation or deactivation for condition " + id, CAPACITY, timeout);
         this.register = register;
+        this.bundle = bundle;
+        this.id = id;
     }
 
     /** Registers, replaces or withdraws the condition in the background. */
@@ -38,11 +45,28 @@ final class Subscriber {
         synchronized (this) {
             wanted = condition;
         }
+        refresh();
+    }
+
+    @Override
+    public void refresh() {
         queue.submit(this::apply, this::apply);
+    }
+
+    @Override
+    public synchronized State state(Object tracker, String condition) {
+        if (!bundle.equals(tracker) || !id.equals(condition)) {
+            return State.UNTRACKED;
+        }
+        if (wanted == null || ConditionStates.isWithheld(bundle)) {
+            return State.WAITING;
+        }
+        return activated && wanted.equals(registered) ? State.ACTIVE : State.ACTIVATING;
     }
 
     /** Withdraws the condition permanently. */
     void retire() {
+        ConditionStates.remove(this);
         synchronized (this) {
             retired = true;
         }
@@ -61,7 +85,12 @@ final class Subscriber {
         var next = takeWanted();
         if (next != null) {
             registration = register.apply(next);
+            ConditionStates.inspect(bundle);
         }
+        synchronized (this) {
+            activated = registered != null;
+        }
+        ConditionStates.changed();
         synchronized (this) {
             if (retired && registered == null) {
                 queue.close();
@@ -84,13 +113,14 @@ final class Subscriber {
             registration = null;
             synchronized (this) {
                 registered = null;
+                activated = false;
                 notifyAll();
             }
         }
     }
 
     private synchronized @Nullable Condition takeWanted() {
-        if (registered != null) {
+        if (registered != null || ConditionStates.isWithheld(bundle)) {
             return null;
         }
         registered = wanted;

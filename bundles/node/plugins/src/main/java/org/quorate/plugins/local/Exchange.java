@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.quorate.containment.ConditionStates;
 import org.quorate.plugin.PluginException;
 
 /**
@@ -62,6 +63,15 @@ final class Exchange {
                                 + " depends on it; restart the node first"));
     }
 
+    /** Returns the refusal of the health gate, if it is certain beforehand. Stops and starts no bundle. */
+    Optional<String> inUse() {
+        return gate().foresee();
+    }
+
+    private Gate gate() {
+        return new Gate(framework, old, successors, dependents);
+    }
+
     /** Exchanges bundles that have not been started yet. */
     void beforeStart() throws PluginException, InterruptedException {
         rewire(old, successors);
@@ -69,50 +79,63 @@ final class Exchange {
     }
 
     /**
-     * Exchanges running bundles, and rolls back if the successors do not become healthy.
+     * Exchanges running bundles, and rolls back if the successors do not become healthy, a dependent breaks, or the configuration loses an
+     * extension that it uses. Without successors, removes the old bundles.
      *
      * @param keepServices whether the successors must provide the services of the old bundles
      */
     void run(boolean keepServices, Commit commit) throws PluginException, InterruptedException {
-        var health = framework.health();
-        var own = keepServices ? health.services(old) : Set.<String>of();
-        var others = keepServices && old.stream().anyMatch(Lifecycle::isOwn)
-                ? health.services(bundles.all())
-                : Set.<String>of();
-        var ring = new RingWatch(framework.context(), old, health.timeout());
+        var gate = gate();
+        if (keepServices) {
+            gate.keepServices();
+        }
+        gate.keepUsers();
+        exchange(gate, commit);
+    }
+
+    /** Returns from a failed trial. Rolls back only if the successors themselves do not become healthy. */
+    void undo(Commit commit) throws PluginException, InterruptedException {
+        exchange(gate(), commit);
+    }
+
+    private void exchange(Gate gate, Commit commit) throws PluginException, InterruptedException {
+        var ring = new RingWatch(framework.context(), old, framework.health().timeout());
+        var endCandidacy = Singletons.keepCandidacy(framework.context(), wereStarted);
         try {
             if (ring.isAffected() && dependents.isEmpty()) {
-                // The old transport keeps running until the ring no longer needs it as a way back.
-                startSuccessors();
-                checkSuccessors();
-                health.awaitServices(successors, own);
-                for (var successor : successors) {
-                    awaitSwitch(ring, successor);
-                }
+                switchTransport(ring, gate);
             }
             stop(dependents);
             stop(old);
+            ConditionStates.release(successors);
             rewire(old, successors);
             startSuccessors();
             for (var dependent :
                     dependents.stream().filter(wereStarted::contains).toList()) {
                 lifecycle.start(dependent);
             }
-            checkSuccessors();
-            health.awaitServices(successors, own);
-            health.awaitServices(bundles.all(), others);
+            gate.await();
             Thread.sleep(Health.SETTLE);
             ring.check();
-            checkSuccessors();
+            gate.await();
             commit.run();
         } catch (PluginException | IOException | RuntimeException e) {
             rollBack();
-            var problem = e instanceof PluginException ? e.getMessage() : e.toString();
-            throw new PluginException(
-                    problem + (old.isEmpty() ? "; it was uninstalled" : "; the previous version was restored")
-                            + ". Correct the problem and install it again");
+            gate.activateDependents();
+            throw new PluginException((e instanceof PluginException ? e.getMessage() : e.toString()) + outcome());
+        } finally {
+            ConditionStates.release(successors);
+            endCandidacy.run();
         }
         removeAll(old);
+    }
+
+    private String outcome() {
+        if (successors.stream().noneMatch(Bundles::isManaged)) {
+            return "; the plugin was restored";
+        }
+        return (old.isEmpty() ? "; it was uninstalled" : "; the previous version was restored")
+                + ". Correct the problem and install it again";
     }
 
     /** Exchanges bundles without a way back, and removes the plugins that no longer resolve. */
@@ -136,26 +159,26 @@ final class Exchange {
         }
     }
 
-    /** A recorded fault explains more than the ring's refusal. */
-    private void awaitSwitch(RingWatch ring, Bundle successor) throws PluginException, InterruptedException {
+    /** The old transport keeps running until the ring no longer needs it as a way back. The new singletons wait for the old ones. */
+    private void switchTransport(RingWatch ring, Gate gate) throws PluginException, InterruptedException {
+        ConditionStates.withhold(successors);
+        stop(ring.dispensable(old));
+        startSuccessors();
+        gate.await();
         try {
-            ring.awaitSwitch(successor);
+            for (var successor : successors) {
+                ring.awaitSwitch(successor);
+            }
         } catch (PluginException e) {
-            checkSuccessors();
+            gate.checkFailures(); // a recorded fault explains more than the ring's refusal
             throw e;
         }
-        checkSuccessors();
+        gate.checkFailures();
     }
 
     private void startSuccessors() throws PluginException, InterruptedException {
         for (var successor : successors) {
             lifecycle.start(successor);
-        }
-    }
-
-    private void checkSuccessors() throws PluginException, InterruptedException {
-        for (var successor : successors) {
-            framework.health().check(successor);
         }
     }
 

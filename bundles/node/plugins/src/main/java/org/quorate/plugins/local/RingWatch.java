@@ -1,11 +1,17 @@
 package org.quorate.plugins.local;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleWiring;
 import org.quorate.plugin.PluginException;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingStatus;
@@ -33,6 +39,32 @@ final class RingWatch {
     /** Returns whether the ring runs on a transport of the old bundles. */
     boolean isAffected() {
         return affected;
+    }
+
+    /** Returns the old bundles that can stop while the transport runs: it uses neither their services, packages nor default settings. */
+    List<Bundle> dispensable(List<Bundle> old) {
+        var rest = new ArrayList<>(old);
+        var needed = old.stream()
+                .filter(bundle -> use(bundle).state() == State.IN_USE
+                        || bundle.getHeaders("").get("Quorate-Defaults") != null)
+                .toList();
+        while (rest.removeAll(needed)) {
+            needed = needed.stream()
+                    .flatMap(RingWatch::providers)
+                    .filter(rest::contains)
+                    .toList();
+        }
+        return rest;
+    }
+
+    private static Stream<Bundle> providers(Bundle bundle) {
+        return Stream.concat(
+                Stream.ofNullable(bundle.getServicesInUse())
+                        .flatMap(Arrays::stream)
+                        .map(ServiceReference::getBundle),
+                Stream.ofNullable(bundle.adapt(BundleWiring.class))
+                        .flatMap(wiring -> wiring.getRequiredWires(PackageNamespace.PACKAGE_NAMESPACE).stream())
+                        .map(wire -> wire.getProvider().getBundle()));
     }
 
     /**
@@ -87,15 +119,6 @@ final class RingWatch {
 
     /** Returns an empty result if the node has no ring. */
     private <T> Optional<T> ask(Function<ClusterRing, T> question) {
-        var reference = context.getServiceReference(ClusterRing.class);
-        var ring = reference == null ? null : context.getService(reference);
-        if (ring == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(question.apply(ring));
-        } finally {
-            context.ungetService(reference);
-        }
+        return Services.call(context, context.getServiceReference(ClusterRing.class), question);
     }
 }

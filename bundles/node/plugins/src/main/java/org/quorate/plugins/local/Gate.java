@@ -1,0 +1,194 @@
+package org.quorate.plugins.local;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.quorate.containment.ExtensionUsage.Use;
+import org.quorate.plugin.PluginException;
+
+/** The health gate of one exchange. Records what works before the exchange, and requires it afterwards. */
+final class Gate {
+    private static final Logger LOG = System.getLogger(Gate.class.getName());
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final Exchange.Framework framework;
+    private final Health health;
+    private final List<Bundle> old;
+    private final List<Bundle> successors;
+    private final List<Bundle> rewired;
+    private final Standby standby;
+    private final UsedExtensions extensions;
+
+    private Dependents dependents = new Dependents(List.of(), List.of(), List.of(), List.of());
+    private List<Bundle> faultless = List.of();
+    private List<Use> uses = List.of();
+    private Set<String> ownServices = Set.of();
+    private Set<String> otherServices = Set.of();
+
+    /** Creates a gate that requires only healthy successors. */
+    Gate(Exchange.Framework framework, List<Bundle> old, List<Bundle> successors, List<Bundle> rewired) {
+        this.framework = framework;
+        this.health = framework.health();
+        this.old = old;
+        this.successors = successors;
+        this.rewired = rewired;
+        this.standby = new Standby(framework.bundles().all());
+        this.extensions = new UsedExtensions(framework.context(), health.timeout());
+    }
+
+    /** Returns the refusal that is certain before anything has been stopped. */
+    Optional<String> foresee() {
+        if (old.isEmpty()) {
+            return Optional.empty();
+        }
+        var withdrawn = offers(old);
+        var remaining = offers(others());
+        return extensions
+                .foreseeLoss(old, successors, others())
+                .or(() -> findDependents(List.of())
+                        .needing(need -> withdrawn.stream().anyMatch(need::isMetBy)
+                                && remaining.stream().noneMatch(need::isMetBy)
+                                && successors.stream()
+                                        .noneMatch(bundle ->
+                                                Declarations.mayProvide(bundle, List.of(need.type()), Map.of()))));
+    }
+
+    /** Requires the services of the node's API and SPI that the old bundles provide. */
+    void keepServices() {
+        ownServices = health.services(old);
+        if (old.stream().anyMatch(Lifecycle::isOwn)) {
+            otherServices = health.services(framework.bundles().all());
+        }
+    }
+
+    /** Requires the dependents that work now, and the extensions that the configuration uses. */
+    void keepUsers() throws InterruptedException {
+        if (old.isEmpty() && rewired.isEmpty()) {
+            return;
+        }
+        // A delayed component shows only on activation that it is already broken.
+        dependents = findDependents(List.of());
+        dependents = findDependents(activateDependents());
+        faultless = rewired.stream()
+                .filter(bundle -> Health.fault(bundle).isEmpty())
+                .toList();
+        uses = extensions.providedBy(Stream.of(old, rewired, dependents.bundles())
+                .flatMap(List::stream)
+                .distinct()
+                .toList());
+    }
+
+    /** Activates the dependents and updates their faults. Returns the bundles that block. */
+    List<Bundle> activateDependents() throws InterruptedException {
+        var blocked = new ArrayList<Bundle>();
+        for (var bundle : dependents.bundles()) {
+            try {
+                health.activate(bundle, dependents::isTested);
+            } catch (PluginException e) {
+                LOG.log(Level.DEBUG, "a dependent is blocked", e);
+                blocked.add(bundle);
+            }
+        }
+        return blocked;
+    }
+
+    private Dependents findDependents(List<Bundle> ignored) {
+        var all = framework.bundles().all().stream()
+                .filter(bundle -> !ignored.contains(bundle))
+                .toList();
+        var components = components(all);
+        return new Dependents(components, old, rewired, standby.services(Standby.CONDITIONS, all, components));
+    }
+
+    /** Waits until everything that is required works without the old bundles. A failure ends the wait at once. */
+    void await() throws PluginException, InterruptedException {
+        long deadline = System.nanoTime() + health.timeout().toNanos();
+        while (true) {
+            var missing = missing();
+            checkFailures();
+            if (missing.isEmpty()) {
+                return;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new PluginException(missing.get());
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    /** Returns normally if no successor and no dependent has failed. */
+    void checkFailures() throws PluginException, InterruptedException {
+        for (var successor : successors) {
+            health.check(successor);
+        }
+        for (var bundle : dependents.bundles()) {
+            health.activate(bundle, dependents::isTested);
+        }
+        var failure = dependents
+                .failed(components(dependents.bundles()))
+                .or(() -> faultless.stream()
+                        .flatMap(bundle ->
+                                Health.callFault(bundle).map(fault -> Dependents.breaks(bundle, fault)).stream())
+                        .findFirst());
+        if (failure.isPresent()) {
+            throw new PluginException(failure.get());
+        }
+    }
+
+    private Optional<String> missing() {
+        var limit = " within " + health.timeout().toSeconds() + " s";
+        var activating = Stream.concat(successors.stream(), rewired.stream())
+                .filter(Standby::isActivating)
+                .findFirst()
+                .map(bundle -> "the components of " + Bundles.describe(bundle) + " were not activated" + limit);
+        if (activating.isPresent() || (old.isEmpty() && rewired.isEmpty())) {
+            return activating;
+        }
+        var all = Stream.concat(others().stream(), successors.stream()).toList();
+        var components = components(all);
+        var waiting = standby.services(Standby.CONDITIONS, all, components);
+        // An extension must not become a singleton, because each node needs it.
+        var suspended = standby.services(standby.lost(all), all, components);
+        return uses.stream()
+                .filter(use -> !extensions.isProvided(use, all)
+                        && suspended.stream().noneMatch(service -> UsedExtensions.matches(use, service)))
+                .findFirst()
+                .map(UsedExtensions::refusal)
+                .or(() -> dependents.unsatisfied(components, waiting))
+                .or(() -> Stream.concat(absent(ownServices, successors), absent(otherServices, all))
+                        .filter(type ->
+                                waiting.stream().flatMap(Services::types).noneMatch(type::equals))
+                        .findFirst()
+                        .map(type -> "the service " + type + " did not return" + limit));
+    }
+
+    private Stream<String> absent(Set<String> expected, List<Bundle> providers) {
+        return expected.stream().filter(Predicate.not(health.services(providers)::contains));
+    }
+
+    /** Returns the services that bundles have registered, or that their components declare. */
+    private List<Map<String, Object>> offers(List<Bundle> bundles) {
+        return Stream.concat(
+                        bundles.stream().flatMap(Services::registered).map(Services::properties),
+                        components(bundles).stream().map(ComponentState::service))
+                .toList();
+    }
+
+    private List<Bundle> others() {
+        return framework.bundles().all().stream()
+                .filter(bundle -> !old.contains(bundle) && !successors.contains(bundle))
+                .toList();
+    }
+
+    private List<ComponentState> components(List<Bundle> bundles) {
+        return ComponentState.of(framework.context(), bundles);
+    }
+}

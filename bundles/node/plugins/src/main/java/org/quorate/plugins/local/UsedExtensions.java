@@ -1,0 +1,98 @@
+package org.quorate.plugins.local;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.quorate.containment.ExtensionUsage;
+import org.quorate.containment.ExtensionUsage.Use;
+import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginFaultException;
+
+/** Compares the extensions that the configuration uses with those that bundles provide. */
+final class UsedExtensions {
+    private static final Logger LOG = System.getLogger(UsedExtensions.class.getName());
+
+    private final BundleContext context;
+    private final Duration timeout;
+
+    UsedExtensions(BundleContext context, Duration timeout) {
+        this.context = context;
+        this.timeout = timeout;
+    }
+
+    /** Returns the uses for which one of the bundles has a working service. */
+    List<Use> providedBy(Collection<Bundle> bundles) {
+        if (bundles.stream().flatMap(Services::registered).findAny().isEmpty()) {
+            return List.of();
+        }
+        return Arrays.stream(context.getBundles())
+                .flatMap(Services::registered)
+                .filter(service ->
+                        Services.types(Services.properties(service)).anyMatch(ExtensionUsage.class.getName()::equals))
+                .flatMap(service -> call(service, usage -> ((ExtensionUsage) usage).uses()).stream())
+                .flatMap(List::stream)
+                .filter(use -> isProvided(use, bundles))
+                .toList();
+    }
+
+    boolean isProvided(Use use, Collection<Bundle> bundles) {
+        return bundles.stream()
+                .flatMap(Services::registered)
+                .filter(service -> matches(use, Services.properties(service)))
+                .sorted(Comparator.reverseOrder())
+                .anyMatch(service -> call(service, use.accepts()::test).orElse(false));
+    }
+
+    /** Returns the refusal if only the old bundles provide a used extension, and the successors evidently do not. */
+    Optional<String> foreseeLoss(List<Bundle> old, List<Bundle> successors, List<Bundle> others) {
+        return providedBy(old).stream()
+                .filter(use -> !isProvided(use, others))
+                .filter(use -> successors.stream()
+                        .noneMatch(bundle -> Declarations.mayProvide(bundle, use.types(), use.properties())))
+                .filter(use -> successors.isEmpty()
+                        || old.stream()
+                                .anyMatch(bundle -> Declarations.explains(bundle, use.types(), use.properties())))
+                .findFirst()
+                .map(UsedExtensions::refusal);
+    }
+
+    static boolean matches(Use use, Map<String, Object> service) {
+        return Services.types(service).anyMatch(use.types()::contains)
+                && use.properties().entrySet().stream()
+                        .allMatch(
+                                wanted -> Services.matches(Services.term(wanted.getKey(), wanted.getValue()), service));
+    }
+
+    static String refusal(Use use) {
+        return use.description() + ", which no bundle provides after this change; first " + use.remedy();
+    }
+
+    /** A service that throws or blocks counts as absent, so that it cannot prevent its own repair. */
+    private <T> Optional<T> call(ServiceReference<?> service, Function<Object, T> call) {
+        var bundle = service.getBundle();
+        try {
+            if (bundle != null) {
+                return PluginCalls.call(
+                        Lifecycle.origin(bundle),
+                        "a service",
+                        timeout,
+                        () -> Services.call(context, service, call::apply));
+            }
+        } catch (PluginFaultException e) {
+            LOG.log(Level.DEBUG, "the health gate ignores a service", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+}
