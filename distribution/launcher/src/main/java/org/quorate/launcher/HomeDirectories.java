@@ -12,10 +12,10 @@ import org.quorate.input.IoErrors;
  * node is stopped.
  */
 public record HomeDirectories(Path root) {
-    private static final List<String> OPEN = List.of("etc", "log", "deploy", "cache");
+    private static final List<String> OPEN = List.of("etc", "log", "deploy");
 
-    /** These hold keys, the database and sockets, so only the owner may read them. */
-    private static final List<String> PRIVATE = List.of("db", "state", "run");
+    /** These hold keys, the database, sockets and settings, so only the owner may read them. */
+    private static final List<String> PRIVATE = List.of("db", "state", "run", "cache");
 
     Path log() {
         return root.resolve("log");
@@ -49,6 +49,14 @@ public record HomeDirectories(Path root) {
         }
         for (String name : PRIVATE) {
             create(root.resolve(name), "rwx------");
+        }
+        try {
+            // Releases up to 0.2.0 created it for all users to read, although Configuration Admin stores passwords
+            // there.
+            Files.setPosixFilePermissions(cache(), PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw StartException.environment(
+                    cache() + ": cannot restrict access (" + IoErrors.describe(e) + "); remove the directory");
         }
     }
 

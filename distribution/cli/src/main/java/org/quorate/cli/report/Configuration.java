@@ -16,7 +16,7 @@ import org.quorate.spi.store.StoreException;
 
 /** Selects and filters the configuration files of a report, and registers the node's secrets with the redactor. */
 final class Configuration {
-    private static final Pattern SETTINGS = Pattern.compile("(?:nodes/[^/]+/)?quorate/config/([^/]+)\\.json");
+    private static final Pattern SETTINGS = Pattern.compile("(?:nodes/[^/]+/)?(?:priv/)?quorate/config/([^/]+)\\.json");
     private static final Pattern SECTIONS = Pattern.compile("ha/(resources|rules|groups)\\.cfg|status\\.cfg");
     private static final Pattern STATUS = Pattern.compile("ha/manager_status|nodes/[^/]+/lrm_status");
     private static final Pattern PRIVATE = Pattern.compile("(nodes/[^/]+/)?priv/.*|.*\\.(key|pw)");
@@ -87,7 +87,9 @@ final class Configuration {
 
     private void addFromCluster(String path, String text) {
         var settings = SETTINGS.matcher(path);
-        if (PRIVATE.matcher(path).matches()) {
+        if (settings.matches() && PRIVATE.matcher(path).matches()) {
+            filter.settings(text, ""); // registers the values; the file itself is left out
+        } else if (PRIVATE.matcher(path).matches()) {
             if (!PRIVATE_WITHOUT_SECRETS.matcher(path).matches()) {
                 addSecrets(text);
             }

@@ -2,6 +2,7 @@ package org.quorate.clusterfs.service;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.tree.Modes;
 import org.quorate.spi.history.PastEntry;
@@ -16,6 +17,9 @@ import org.quorate.tree.TreeEntry.Kind;
 final class HistoryDirectory {
     /** pmxcfs has no such name. */
     static final String NAME = ".history";
+
+    /** Earlier versions of these files may contain secrets that have since moved to {@code priv}. */
+    private static final Pattern SETTINGS = Pattern.compile("(?s)(nodes/[^/]+/)?quorate/config/.*");
 
     /** The provider's inodes start here; lower ones belong to other virtual entries. */
     private static final long FIRST_INODE = -1L << 62;
@@ -103,6 +107,6 @@ final class HistoryDirectory {
                 entry.size(),
                 entry.version(),
                 entry.mtimeSeconds(),
-                Modes.of(entry.path(), entry.directory(), false));
+                Modes.of(SETTINGS.matcher(entry.path()).matches() ? "priv" : entry.path(), entry.directory(), false));
     }
 }

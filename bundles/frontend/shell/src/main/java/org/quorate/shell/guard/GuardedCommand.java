@@ -122,7 +122,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
             if (result == null && !service.origin().builtIn() && promisesResult()) {
                 PluginFaults.report(service.origin(), "command " + name() + " returned null", null);
             }
-            return result;
+            return MaskedResults.of(name(), result, session);
         } catch (CommandFailedException | InterruptedException | InterruptedIOException e) {
             throw e;
         } catch (InvocationTargetException e) { // how Gogo passes on an Error

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 /** Identifies the commands that read a secret from their input. On a terminal, the node or the client reads that line without echo. */
 public final class SecretInput {
     private static final Pattern COMMANDS = Pattern.compile("\\s*((\\w+:)?passwd\\s+\\S+|settings:set\\s+\\S+\\s+\\S+"
+            + "|(plugin:)?settings\\s.*\\s--?se\\w*[\\s=].*"
             + "|(user|realm|pveum):.*\\s--?(pa\\w*|totp)(\\s.*)?)\\s*");
 
     private SecretInput() {}
@@ -16,6 +17,6 @@ public final class SecretInput {
 
     /** Returns the prompt for such a statement. */
     public static String prompt(CharSequence statement) {
-        return statement.toString().strip().startsWith("settings:") ? "Value: " : "New password: ";
+        return statement.toString().strip().matches("(?s)(plugin:)?settings\\b.*") ? "Value: " : "New password: ";
     }
 }
