@@ -6,32 +6,24 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Enumeration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.felix.cm.json.io.Configurations;
-import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 
 /** The settings that bundles bring with them. A node that sets some of a bundle has the others nowhere else. */
 record BundleDefaults(BundleContext context) {
-    private static final String FOLDER = "OSGI-INF/configurator";
+    static final String FOLDER = "OSGI-INF/configurator";
 
     /** Nothing if no bundle has any for that PID. */
     Map<String, Object> of(String pid) {
         return Arrays.stream(context.getBundles())
-                .flatMap(bundle -> files(bundle.findEntries(FOLDER, "*.json", false)).stream())
+                .flatMap(bundle -> PluginDeclarations.entries(bundle, FOLDER, "*.json").stream())
                 .flatMap(file -> Optional.ofNullable(read(file).get(pid)).stream())
                 .findFirst()
                 .<Map<String, Object>>map(TreeMap::new) // the reader's own maps have nothing for forEach
                 .orElse(Map.of());
-    }
-
-    private static List<URL> files(@Nullable Enumeration<URL> files) {
-        return files == null ? List.of() : Collections.list(files);
     }
 
     private static Map<String, Map<String, Object>> read(URL file) {

@@ -90,11 +90,11 @@ record LocalSettingsFile(Path file) {
         }
     }
 
-    private static String withoutType(String name) {
+    static String withoutType(String name) {
         return name.split(":", 2)[0];
     }
 
-    private static JsonValue json(Object value) {
+    static JsonValue json(Object value) {
         if (value.getClass().isArray()) {
             var array = Json.createArrayBuilder();
             SettingType.elements(value).forEach(element -> array.add(json(element)));
@@ -107,7 +107,7 @@ record LocalSettingsFile(Path file) {
         };
     }
 
-    private static String format(JsonObject document) {
+    static String format(JsonObject document) {
         if (document.isEmpty()) {
             return "{}\n";
         }

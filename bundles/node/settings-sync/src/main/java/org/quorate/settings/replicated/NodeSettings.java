@@ -7,6 +7,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.InvalidSyntaxException;
@@ -18,7 +19,7 @@ import org.osgi.service.cm.ConfigurationAdmin;
  * in a second one. Whoever writes the first one anew takes the mark away: that is then what the node has by itself.
  */
 record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
-    private static final String KEPT = "org.quorate.settings.replicated.kept";
+    static final String KEPT = "org.quorate.settings.replicated.kept";
 
     /** Keys with a dot in front are not shown to others. */
     private static final String MARK = ".quorate.tree";
@@ -26,11 +27,28 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
     private static final String WHOSE = ".quorate.pid";
     private static final String ANYWHERE = "?";
 
-    /** What the node has by itself for a PID, be it a default; nothing if it has no such configuration, or not yet. */
-    Optional<Map<String, Object>> own(String pid) throws IOException {
+    /** The prefix of kept keys. Without it, File Install would mistake the copy for the configuration of its file. */
+    private static final String OWN = ".quorate.own.";
+
+    private static final Set<String> BOOKKEEPING =
+            Set.of(MARK, WHOSE, "service.pid", "service.factoryPid", "service.bundleLocation");
+
+    /** The component that has replaced a configuration. */
+    enum Writer {
+        ALLOW_LIST,
+        PLUGINS
+    }
+
+    /** Returns a copy of the node's own configuration; empty if it has none, or not yet. */
+    Optional<Map<String, Object>> local(String pid) throws IOException {
         var present = existing("service.pid", pid);
         var own = present.isPresent() && isMarked(present.get()) ? existing(WHOSE, pid) : present;
-        return own.map(NodeSettings::properties).map(settings -> {
+        return own.map(NodeSettings::properties);
+    }
+
+    /** Like {@link #local}, with the defaults of the missing keys. */
+    Optional<Map<String, Object>> own(String pid) throws IOException {
+        return local(pid).map(settings -> {
             defaults.of(pid).forEach(settings::putIfAbsent);
             return settings;
         });
@@ -65,8 +83,9 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
         if (value != null) {
             settings.put(key, value);
         }
-        kept.ifPresent(_ -> settings.put(WHOSE, pid));
-        if (!settings.isEmpty()) {
+        if (kept.isPresent()) {
+            keep(pid, settings);
+        } else if (!settings.isEmpty()) {
             (target.isPresent() ? target.get() : create(pid)).updateIfDifferent(new Hashtable<>(settings));
         } else if (target.isPresent()) {
             target.get().delete();
@@ -81,20 +100,20 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
                 : admin.getFactoryConfiguration(parts[0], parts[1], ANYWHERE);
     }
 
-    /** Uses these settings, and keeps what the node has by itself. Whether they are others than before. */
-    boolean replace(String pid, Map<String, Object> settings) throws IOException {
-        var present = existing("service.pid", pid);
-        if (present.isEmpty()) {
-            return false;
-        }
-        if (!isMarked(present.get())) {
-            var own = new Hashtable<>(properties(present.get()));
-            own.put(WHOSE, pid);
-            admin.getFactoryConfiguration(KEPT, pid, ANYWHERE).update(own);
-        }
+    /** Activates settings, and keeps the node's own. Returns whether the configuration has changed. */
+    boolean replace(Writer writer, String pid, Map<String, Object> own, Map<String, Object> settings)
+            throws IOException {
+        keep(pid, own);
         var marked = new Hashtable<>(settings);
-        marked.put(MARK, true);
-        return present.get().updateIfDifferent(marked);
+        marked.put(MARK, writer.name());
+        var present = existing("service.pid", pid);
+        return (present.isPresent() ? present.get() : create(pid)).updateIfDifferent(marked);
+    }
+
+    private void keep(String pid, Map<String, Object> own) throws IOException {
+        var copy = new Hashtable<String, Object>(Map.of(WHOSE, pid));
+        own.forEach((key, value) -> copy.put(OWN + key, value));
+        admin.getFactoryConfiguration(KEPT, pid, ANYWHERE).updateIfDifferent(copy);
     }
 
     /** Uses again what the node has by itself. */
@@ -102,7 +121,12 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
         var present = existing("service.pid", pid);
         var kept = existing(WHOSE, pid);
         if (present.isPresent() && kept.isPresent() && isMarked(present.get())) {
-            present.get().update(new Hashtable<>(properties(kept.get())));
+            var own = properties(kept.get());
+            if (own.isEmpty()) {
+                present.get().delete();
+            } else {
+                present.get().update(new Hashtable<>(own));
+            }
         }
         if (kept.isPresent()) {
             kept.get().delete();
@@ -110,8 +134,8 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
     }
 
     /** PIDs whose settings are not the node's own. */
-    List<String> replaced() throws IOException {
-        return all("(" + MARK + "=true)").stream()
+    List<String> replaced(Writer writer) throws IOException {
+        return all("(" + MARK + "=" + writer + ")").stream()
                 .map(Configuration::getPid)
                 .sorted()
                 .toList();
@@ -138,8 +162,10 @@ record NodeSettings(ConfigurationAdmin admin, BundleDefaults defaults) {
     private static Map<String, Object> properties(Configuration configuration) {
         var properties = configuration.getProperties();
         var settings = new TreeMap<String, Object>(String.CASE_INSENSITIVE_ORDER);
-        Collections.list(properties.keys()).forEach(key -> settings.put(key, properties.get(key)));
-        settings.keySet().removeIf(key -> key.startsWith("service.") || key.equals(MARK) || key.equals(WHOSE));
+        Collections.list(properties.keys())
+                .forEach(key ->
+                        settings.put(key.startsWith(OWN) ? key.substring(OWN.length()) : key, properties.get(key)));
+        settings.keySet().removeIf(BOOKKEEPING::contains);
         return settings;
     }
 }

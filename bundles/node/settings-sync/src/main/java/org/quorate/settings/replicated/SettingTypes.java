@@ -3,12 +3,13 @@ package org.quorate.settings.replicated;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.felix.metatype.AD;
@@ -44,21 +45,27 @@ record SettingTypes(BundleContext context) {
                     || String.valueOf(bundle.getSymbolicName()).startsWith("org.apache.felix.")) {
                 continue;
             }
-            var documents = bundle.findEntries(MetaTypeService.METATYPE_DOCUMENTS_LOCATION, "*.xml", false);
-            if (documents != null) {
-                for (var document : Collections.list(documents)) {
-                    try (var in = document.openStream()) {
-                        all.putAll(describe(String.valueOf(bundle.getSymbolicName()), new MetaDataReader().parse(in)));
-                    } catch (IOException | RuntimeException e) {
-                        LOG.log(
-                                Level.WARNING,
-                                "bundle " + bundle.getSymbolicName() + ": cannot read " + document.getPath(),
-                                e);
-                    }
-                }
+            all.putAll(of(bundle));
+        }
+        return all;
+    }
+
+    /** Returns the descriptions of a resolved bundle by PID. */
+    static Map<String, Described> of(Bundle bundle) {
+        var all = new HashMap<String, Described>();
+        for (var document : PluginDeclarations.entries(bundle, MetaTypeService.METATYPE_DOCUMENTS_LOCATION, "*.xml")) {
+            try (var in = document.openStream()) {
+                all.putAll(describe(bundle, new MetaDataReader().parse(in)));
+            } catch (IOException | RuntimeException e) {
+                LOG.log(Level.WARNING, "bundle " + bundle.getSymbolicName() + ": cannot read " + document.getPath(), e);
             }
         }
         return all;
+    }
+
+    /** Returns the factory of {@code FACTORY~NAME}, and any other PID unchanged. */
+    static String base(String pid) {
+        return pid.split("~", 2)[0];
     }
 
     /** Explains why the built-in bundle that uses a PID is not installed; empty for any other PID. */
@@ -71,10 +78,18 @@ record SettingTypes(BundleContext context) {
                 .findFirst();
     }
 
-    private static Map<String, Described> describe(String bundle, @Nullable MetaData document) {
+    private static Map<String, Described> describe(Bundle bundle, @Nullable MetaData document) throws IOException {
         var described = new HashMap<String, Described>();
         if (document == null || document.getDesignates() == null) {
             return described;
+        }
+        var texts = new Properties();
+        var localization = bundle.getEntry(
+                Objects.requireNonNullElse(document.getLocalePrefix(), "OSGI-INF/l10n/bundle") + ".properties");
+        if (localization != null) {
+            try (var in = localization.openStream()) {
+                texts.load(in);
+            }
         }
         for (var each : document.getDesignates()) {
             var designate = (Designate) each;
@@ -83,17 +98,21 @@ record SettingTypes(BundleContext context) {
                         Objects.requireNonNullElse((Map<?, ?>) definition.getAttributeDefinitions(), Map.of());
                 boolean factory = designate.getFactoryPid() != null;
                 var keys = attributes.values().stream()
-                        .map(attribute -> type((AD) attribute))
+                        .map(attribute -> type((AD) attribute, texts))
                         .toList();
                 described.put(
                         factory ? designate.getFactoryPid() : designate.getPid(),
-                        new Described(Objects.requireNonNullElse(definition.getName(), ""), bundle, factory, keys));
+                        new Described(
+                                localized(definition.getName(), texts),
+                                String.valueOf(bundle.getSymbolicName()),
+                                factory,
+                                keys));
             }
         }
         return described;
     }
 
-    private static SettingType type(AD attribute) {
+    private static SettingType type(AD attribute, Properties texts) {
         Class<?> type = switch (attribute.getType()) {
             case AttributeDefinition.LONG -> Long.class;
             case AttributeDefinition.INTEGER -> Integer.class;
@@ -105,16 +124,32 @@ record SettingTypes(BundleContext context) {
             case AttributeDefinition.CHARACTER -> Character.class;
             default -> String.class;
         };
+        var choices = new LinkedHashMap<String, String>();
+        var values = list(attribute.getOptionValues());
+        for (int i = 0; i < values.size(); i++) {
+            choices.put(values.get(i), localized(attribute.getOptionLabels()[i], texts));
+        }
         return new SettingType(
                 attribute.getID(),
-                Objects.requireNonNullElse(attribute.getDescription(), ""),
+                localized(Objects.requireNonNullElse(attribute.getName(), attribute.getID()), texts),
+                localized(attribute.getDescription(), texts),
                 type,
-                attribute.getCardinality() != 0,
+                Math.abs(Math.max(attribute.getCardinality(), -Integer.MAX_VALUE)),
                 list(attribute.getDefaultValue()),
-                list(attribute.getOptionValues()),
-                attribute.getMin(),
-                attribute.getMax(),
+                choices,
+                bound(attribute.getMin()),
+                bound(attribute.getMax()),
                 attribute.getType() == AttributeDefinition.PASSWORD);
+    }
+
+    private static String localized(@Nullable String text, Properties texts) {
+        return text == null
+                ? ""
+                : text.startsWith("%") ? texts.getProperty(text.substring(1), text.substring(1)) : text;
+    }
+
+    private static @Nullable String bound(@Nullable String text) {
+        return text != null && text.matches("[-+]?[0-9]*\\.?[0-9]+([eE][-+]?[0-9]+)?") ? text : null;
     }
 
     private static List<String> list(String @Nullable [] values) {

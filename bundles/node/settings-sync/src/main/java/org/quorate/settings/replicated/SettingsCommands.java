@@ -46,10 +46,16 @@ public final class SettingsCommands {
     private final SettingTypes types;
     private final NodeSettings node;
     private final LocalSettingsFile file;
+    private final PluginSettings plugins;
 
     /** Called by the component runtime. */
     @Activate
-    public SettingsCommands(BundleContext context, @Reference NodeHome home, @Reference ConfigurationAdmin admin) {
+    public SettingsCommands(
+            BundleContext context,
+            @Reference NodeHome home,
+            @Reference ConfigurationAdmin admin,
+            @Reference PluginSettings plugins) {
+        this.plugins = plugins;
         types = new SettingTypes(context);
         node = new NodeSettings(admin, new BundleDefaults(context));
         file = new LocalSettingsFile(home.etc().resolve("quorate.json"));
@@ -79,11 +85,31 @@ public final class SettingsCommands {
     @Descriptor("Shows the values, defaults and descriptions of a PID's settings")
     public ProgramResult show(@Descriptor("see settings:list") String pid) throws CommandFailedException, IOException {
         var keys = described(pid).keys();
+        var settings = plugins.has(pid) ? ofPlugin(pid, keys) : ofNode(pid, keys);
+        return ProgramResult.of(
+                CommandResult.OK,
+                settings.stream().map(SettingsCommands::text).collect(Collectors.joining()),
+                settings);
+    }
+
+    private List<Setting> ofPlugin(String pid, List<SettingType> keys) throws IOException {
+        var merged = plugins.state(pid).settings();
+        return keys.stream()
+                .map(type -> SettingsView.Key.of(merged, type))
+                .map(key -> key.setting(
+                        switch (key.source()) {
+                            case "cluster", "node" -> "cluster";
+                            case "local" -> "node";
+                            default -> "default";
+                        }))
+                .toList();
+    }
+
+    private List<Setting> ofNode(String pid, List<SettingType> keys) throws IOException {
         var active = node.active(pid);
         var own = node.own(pid).orElse(Map.of());
         var defaults = node.defaults().of(pid);
         var settings = new ArrayList<Setting>();
-        var text = new StringBuilder();
         for (var type : keys) {
             var standard = defaults.getOrDefault(type.key(), type.defaults());
             var local = own.getOrDefault(type.key(), standard);
@@ -97,12 +123,11 @@ public final class SettingsCommands {
                     type.expected(),
                     type.description());
             settings.add(setting);
-            text.append(text(setting));
         }
-        return ProgramResult.of(CommandResult.OK, text.toString(), settings);
+        return settings;
     }
 
-    private static String text(Setting setting) {
+    static String text(Setting setting) {
         return Table.printable(setting.key() + " = " + orEmpty(setting.value()) + "  (" + setting.source() + ")") + "\n"
                 + (setting.description().isEmpty() ? "" : "    " + Table.printable(setting.description()) + "\n")
                 + "    Must be " + setting.type() + ". Default: " + Table.printable(orEmpty(setting.defaultValue()))
@@ -178,8 +203,18 @@ public final class SettingsCommands {
                     "cannot update " + file.file() + " (" + e.getMessage() + "); check the file and the disk");
         }
         var standard = node.defaults().of(pid).get(type.key());
-        if (node.setOwn(pid, type.key(), value != null ? value : standard)) {
-            text.append("\nthe cluster file system has settings for this PID; a key that it sets takes precedence");
+        synchronized (plugins) {
+            boolean replaced = node.setOwn(pid, type.key(), value != null ? value : standard);
+            plugins.refresh();
+            if (plugins.has(pid)) {
+                plugins.state(pid)
+                        .settings()
+                        .value(type, Layer::isReplicated)
+                        .ifPresent(other ->
+                                text.append("\nthe value in " + other.layer().place() + " takes precedence"));
+            } else if (replaced) {
+                text.append("\nthe cluster file system has settings for this PID; a key that it sets takes precedence");
+            }
         }
         return text.toString();
     }
@@ -201,7 +236,7 @@ public final class SettingsCommands {
     private SettingType type(String pid, String key) throws CommandFailedException {
         var keys = described(pid).keys();
         return keys.stream()
-                .filter(type -> type.key().equalsIgnoreCase(key))
+                .filter(type -> SettingType.KEY_ORDER.compare(type.key(), String.valueOf(key)) == 0)
                 .findFirst()
                 .orElseThrow(() -> new CommandFailedException("settings of " + pid + ": '" + key
                         + "' is unknown; valid keys are "

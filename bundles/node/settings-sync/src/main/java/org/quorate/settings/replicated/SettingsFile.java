@@ -3,6 +3,7 @@ package org.quorate.settings.replicated;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import jakarta.json.stream.JsonParsingException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -10,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.felix.cm.json.io.Configurations;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ import org.quorate.input.JsonLimits;
 
 /** The settings in one file: an object in JSON, as those of one PID in {@code etc/quorate.json}. */
 final class SettingsFile {
+    private static final String DIRECTIVE = ":configurator:";
+
     private SettingsFile() {}
 
     /**
@@ -38,26 +42,70 @@ final class SettingsFile {
         return settings;
     }
 
-    private static Map<String, Object> parse(byte[] content) throws BadSettingsException {
+    /** Reads the values without checking them. Messages contain no values. */
+    static Map<String, Object> parse(byte[] content) throws BadSettingsException {
+        return values(object(content));
+    }
+
+    /** Reads an object that has the values of each PID. */
+    static Map<String, Map<String, Object>> byPid(byte[] content) throws BadSettingsException {
+        var byPid = new TreeMap<String, Map<String, Object>>();
+        for (var member : object(content).entrySet()) {
+            if (member.getValue() instanceof JsonObject settings) {
+                byPid.put(member.getKey(), values(settings));
+            } else if (!member.getKey().startsWith(DIRECTIVE)) {
+                throw new BadSettingsException(member.getKey() + ": must be an object");
+            }
+        }
+        return byPid;
+    }
+
+    static Map<String, Object> values(JsonObject object) throws BadSettingsException {
+        var values = new TreeMap<String, Object>(String.CASE_INSENSITIVE_ORDER);
+        for (var member : object.entrySet()) {
+            var name = member.getKey();
+            if (!name.startsWith(DIRECTIVE)
+                    && values.put(LocalSettingsFile.withoutType(name).strip(), value(name, member.getValue()))
+                            != null) {
+                throw new BadSettingsException("'" + name + "': is set twice");
+            }
+        }
+        return values;
+    }
+
+    private static Object value(String name, JsonValue json) throws BadSettingsException {
+        var key = LocalSettingsFile.withoutType(name).strip();
         try {
-            var text = StandardCharsets.UTF_8
+            var value = Configurations.buildReader()
+                    .build(Json.createObjectBuilder().add(name, json).build())
+                    .readConfiguration()
+                    .get(key);
+            if (value != null
+                    && !key.isEmpty()
+                    && SettingType.elements(value).stream().allMatch(Objects::nonNull)) {
+                return value;
+            }
+        } catch (IOException | RuntimeException _) {
+            // the reader's message would quote the value
+        }
+        throw new BadSettingsException("'" + name + "': must be KEY or KEY:TYPE, with a value of that type");
+    }
+
+    /** Decodes UTF-8, and drops a byte order mark. */
+    static String text(byte[] content) throws BadSettingsException {
+        try {
+            return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(content))
-                    .toString();
-            var reader = Configurations.buildReader().build(object(text));
-            var settings = reader.readConfiguration();
-            if (!reader.getIgnoredErrors().isEmpty()) {
-                throw new BadSettingsException(reader.getIgnoredErrors().getFirst());
-            }
-            return settings;
+                    .toString()
+                    .replaceFirst("\\A\uFEFF", "");
         } catch (CharacterCodingException e) {
             throw new BadSettingsException("must be UTF-8");
-        } catch (IOException e) {
-            throw new BadSettingsException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static JsonObject object(String text) throws BadSettingsException, IOException {
+    static JsonObject object(byte[] content) throws BadSettingsException {
+        var text = text(content);
         var violation = JsonLimits.violation(text);
         if (violation.isPresent()) {
             throw new BadSettingsException(violation.get());
@@ -68,7 +116,7 @@ final class SettingsFile {
             var place = e.getLocation();
             throw new BadSettingsException("line " + place.getLineNumber() + ", column " + place.getColumnNumber()
                     + ": must be one object in JSON");
-        } catch (JsonException | IllegalStateException | NumberFormatException e) {
+        } catch (IOException | JsonException | IllegalStateException | NumberFormatException e) {
             throw new BadSettingsException("must be one object in JSON");
         }
     }
@@ -84,7 +132,7 @@ final class SettingsFile {
                 return converted;
             }
         }
-        throw new BadSettingsException("'" + key + "': found " + text(value) + ", must be " + kind(own));
+        throw new BadSettingsException("'" + key + "': found " + quoted(value) + ", must be " + kind(own));
     }
 
     /** The same number as the node has it, if it is one. */
@@ -98,7 +146,7 @@ final class SettingsFile {
         };
     }
 
-    private static String text(Object value) {
+    private static String quoted(Object value) {
         return value.getClass().isArray() ? "a list" : "'" + value + "'";
     }
 
@@ -109,7 +157,7 @@ final class SettingsFile {
             case Number _ -> "a number";
             case Boolean _ -> "true or false";
             case String _ -> "a text";
-            default -> own.getClass().isArray() ? "a list, as " + own.getClass().getSimpleName() : "as " + text(own);
+            default -> own.getClass().isArray() ? "a list, as " + own.getClass().getSimpleName() : "as " + quoted(own);
         };
     }
 }

@@ -5,11 +5,10 @@ import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -29,13 +28,12 @@ import org.quorate.health.Severity;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.status.ClusterLog;
-import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeWatch;
 
-/** Uses the settings of the tree as far as this node allows it: those for all nodes, and in their place those for this one. */
+/** Watches the settings in the cluster file system. Applies those that the node allows, and passes those of plugins to {@link PluginSettings}. */
 @Component(
         name = TreeSettings.PID,
         configurationPolicy = ConfigurationPolicy.REQUIRE,
@@ -52,7 +50,7 @@ public final class TreeSettings implements HealthCheck {
         @AttributeDefinition(
                 name = "PIDs",
                 description =
-                        "The PIDs whose settings may come from the cluster file system. A factory PID allows all its configurations.")
+                        "The built-in PIDs whose settings may come from the cluster file system; plugins need no entry. A factory PID allows all its configurations.")
         String[] pids();
     }
 
@@ -61,9 +59,10 @@ public final class TreeSettings implements HealthCheck {
     private final NodeSettings node;
     private final ConfigurationEvents events;
     private final List<TreeWatch> watches;
-    private final ExecutorService worker =
-            Supervised.executor(Thread.ofVirtual().name("quorate-settings").factory());
-    private final AtomicBoolean waiting = new AtomicBoolean();
+    private final PluginSettings plugins;
+    private final List<SettingsFolder> privateFolders;
+    private final Refresher refresher = new Refresher("quorate-settings", this::refresh);
+    private volatile boolean closed;
     private volatile @Nullable ClusterLog log;
     private volatile List<Finding> findings = List.of();
 
@@ -85,24 +84,31 @@ public final class TreeSettings implements HealthCheck {
             @Reference ClusterTree tree,
             @Reference NodeIdentity identity,
             @Reference ConfigurationAdmin admin,
-            @Reference ConfigurationEvents events) {
+            @Reference ConfigurationEvents events,
+            @Reference PluginSettings plugins) {
         allowed = Set.copyOf(List.of(config.pids()));
-        folders = List.of(
-                new SettingsFolder(tree, "quorate/config"),
-                new SettingsFolder(tree, "nodes/" + identity.name() + "/quorate/config"));
+        var scopes = List.of(Scope.CLUSTER, new Scope(Optional.of(identity.name())));
+        folders = scopes.stream()
+                .map(scope -> new SettingsFolder(tree, scope.publicDirectory()))
+                .toList();
+        privateFolders = scopes.stream()
+                .map(scope -> new SettingsFolder(tree, scope.privateDirectory()))
+                .toList();
         node = new NodeSettings(admin, new BundleDefaults(context));
         this.events = events;
-        events.subscribe(this::lookLater);
-        watches = folders.stream()
-                .map(folder -> tree.watch(folder.path(), this::lookLater))
-                .toList();
-        lookLater();
+        this.plugins = plugins;
+        var all = Stream.concat(folders.stream(), privateFolders.stream()).toList();
+        plugins.follow(all);
+        events.subscribe(refresher);
+        watches =
+                all.stream().map(folder -> tree.watch(folder.path(), refresher)).toList();
+        refresher.run();
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindLog(ClusterLog service) {
         log = service;
-        worker.execute(this::tellAll);
+        refresher.run();
     }
 
     void unbindLog(ClusterLog service) {
@@ -112,27 +118,49 @@ public final class TreeSettings implements HealthCheck {
     @Deactivate
     void close() {
         watches.forEach(TreeWatch::close);
-        events.unsubscribe();
-        worker.shutdownNow();
+        events.unsubscribe(refresher);
+        closed = true;
+        plugins.follow(List.of());
+        refresher.close();
     }
 
-    /** However many changes come meanwhile, one more look sees them all. */
-    private void lookLater() {
-        if (waiting.compareAndSet(false, true)) {
-            worker.execute(this::look);
+    private void refresh() {
+        synchronized (plugins) {
+            if (closed) {
+                return;
+            }
+            var ofPlugins = plugins.refresh();
+            ofPlugins.stream()
+                    .filter(problem -> !findings.contains(problem))
+                    .forEach(problem -> untold.put(problem.message(), problem.message()));
+            findings = Stream.of(look(), ofPlugins.stream(), misplaced())
+                    .flatMap(found -> found)
+                    .toList();
         }
+        tellAll();
     }
 
-    private void look() {
-        waiting.set(false);
+    private Stream<Finding> misplaced() {
+        return privateFolders.stream()
+                .flatMap(folder -> folder.files().keySet().stream()
+                        .filter(PluginCatalog::isBuiltIn)
+                        .map(pid -> Finding.ofCluster(
+                                Severity.WARNING,
+                                Scope.file(folder.path(), pid) + " is ignored, because it does not belong to a plugin",
+                                "move it to " + Scope.of(folder.path()).publicDirectory())));
+    }
+
+    /** Applies the files that do not belong to a plugin, and returns their problems. */
+    private Stream<Finding> look() {
         var files = files();
+        files.keySet().removeIf(plugins::has);
         var pids = new TreeSet<>(files.keySet());
         pids.removeIf(this::isAllowed);
         tellRefused(pids);
         files.keySet().removeAll(pids);
         problems.keySet().retainAll(files.keySet());
         try {
-            for (var pid : node.replaced()) {
+            for (var pid : node.replaced(NodeSettings.Writer.ALLOW_LIST)) {
                 if (!files.containsKey(pid)) {
                     node.restore(pid);
                     LOG.log(Level.INFO, "settings of {0}: using the local settings again", pid);
@@ -149,19 +177,18 @@ public final class TreeSettings implements HealthCheck {
                     "cluster-wide settings cannot be saved ({0}); check the disk of this node",
                     e.getMessage());
         }
-        findings = Stream.concat(
-                        problems.values().stream()
-                                .map(problem -> Finding.ofNode(
-                                        Severity.WARNING,
-                                        problem,
-                                        "correct the file; the previous settings stay active until then")),
-                        refused.stream()
-                                .map(pid -> Finding.ofNode(
-                                        Severity.WARNING,
-                                        "the cluster-wide settings of " + pid + " are ignored",
-                                        "correct the file name, or add the PID to 'pids' of " + PID
-                                                + " in etc/quorate.json")))
-                .toList();
+        return Stream.concat(
+                problems.values().stream()
+                        .map(problem -> Finding.ofNode(
+                                Severity.WARNING,
+                                problem,
+                                "correct the file; the previous settings stay active until then")),
+                refused.stream()
+                        .map(pid -> Finding.ofNode(
+                                Severity.WARNING,
+                                "the cluster-wide settings of " + pid + " are ignored",
+                                "correct the file name, install its plugin, or add the PID to 'pids' of " + PID
+                                        + " in etc/quorate.json")));
     }
 
     @Override
@@ -209,7 +236,7 @@ public final class TreeSettings implements HealthCheck {
         }
         problems.remove(pid);
         untold.remove(pid);
-        if (node.replace(pid, settings)) {
+        if (node.replace(NodeSettings.Writer.ALLOW_LIST, pid, own, settings)) {
             LOG.log(Level.INFO, "settings of {0}: using the cluster-wide settings", pid);
         }
     }
@@ -218,7 +245,6 @@ public final class TreeSettings implements HealthCheck {
         if (!problem.equals(problems.put(pid, problem))) {
             LOG.log(Level.ERROR, "{0}; the previous settings stay active", problem);
             untold.put(pid, problem + "; the previous settings stay active");
-            tellAll();
         }
     }
 
@@ -232,14 +258,16 @@ public final class TreeSettings implements HealthCheck {
     }
 
     private void tellRefused(TreeSet<String> pids) {
-        if (!pids.isEmpty() && !pids.equals(refused)) {
+        // Any other PID may belong to a plugin that has not started yet.
+        var builtIn = pids.stream().filter(PluginCatalog::isBuiltIn).toList();
+        if (!refused.containsAll(builtIn)) {
             LOG.log(
                     Level.WARNING,
                     "settings of {0}: the cluster-wide settings are ignored, because ''pids'' of {1} in etc/quorate.json does not list this PID"
                             + " ({2} such files)",
-                    pids.first(),
+                    builtIn.getFirst(),
                     PID,
-                    pids.size());
+                    builtIn.size());
         }
         refused = pids;
     }

@@ -1,8 +1,7 @@
 /**
- * Settings of bundles from files of the tree that all nodes share, as configurations of Config Admin on each node.
+ * Merges defaults, local settings and the settings in the cluster file system into the configurations of Configuration Admin.
  *
- * <p>A file can set only what the node's own settings allow. What a node has by itself is kept beside, so that the removal of
- * a file brings it back. A file that is bad changes nothing. All work is that of one thread, which looks at the newest state.
+ * <p>The node's own values are kept in a second configuration, so that they return when a file is removed. An invalid file changes nothing.
  */
 @NullMarked
 package org.quorate.settings.replicated;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class LocalSettingsFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "1.5", "x", "", "1,,2", "4294967297"})
     void aValueOfTheWrongTypeOrRangeIsRefused(String text) throws Exception {
-        var type = new SettingType("ports", "", Integer.class, true, List.of(), List.of(), "1", null, false);
+        var type = new SettingType("ports", "", "", Integer.class, 9, List.of(), Map.of(), "1", null, false);
         assertThat(type.parse("1, 2")).isEqualTo(new Integer[] {1, 2});
         assertThatThrownBy(() -> type.parse("3," + text)).hasMessageContaining("a whole number of at least 1");
     }
