@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,7 @@ final class Agents {
 
     private final Map<FenceAgent, Registration> agents = new IdentityHashMap<>();
     private final Map<String, Long> removedNanos = new HashMap<>();
+    private final Set<String> changed = new HashSet<>();
     private boolean closed;
 
     private record Registration(GuardedAgent agent, List<String> names, int ranking) {}
@@ -44,14 +47,23 @@ final class Agents {
                 : List.of(String.valueOf(properties.get(FenceAgent.NAME)));
         boolean checks = Boolean.parseBoolean(String.valueOf(properties.get(FenceAgent.CHECKS_REQUIRED)));
         agents.put(agent, new Registration(new GuardedAgent(agent, checks), names, ranking));
+        changed.addAll(names);
         notifyAll();
     }
 
     synchronized void remove(FenceAgent agent) {
         var removed = closed ? null : agents.remove(agent);
         if (removed != null) {
+            changed.addAll(removed.names());
             removed.names().forEach(name -> removedNanos.put(name, System.nanoTime()));
         }
+    }
+
+    /** Returns the names of the agents that were registered or unregistered since the last call. */
+    synchronized Set<String> takeChanged() {
+        var names = Set.copyOf(changed);
+        changed.clear();
+        return names;
     }
 
     /** Keeps the current agents, so that an attempt that is under way can finish while the fencing bundle is updated. */

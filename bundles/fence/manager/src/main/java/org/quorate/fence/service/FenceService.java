@@ -147,16 +147,15 @@ public final class FenceService implements Fencing {
                 this::tell);
         timer.scheduleWithFixedDelay(this::unfencing, 1, PAUSE_SECONDS, TimeUnit.SECONDS); // also without HA
         long interval = TimeUnit.MINUTES.toNanos(config.check_minutes());
-        if (interval > 0) {
-            timer.scheduleWithFixedDelay(
-                    () -> {
-                        if (!NodeStart.awaitsPlugins()) {
-                            paths.checkIfDue(interval);
-                        }
-                    },
-                    PAUSE_SECONDS,
-                    PAUSE_SECONDS,
-                    TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(() -> probe(interval), PAUSE_SECONDS, PAUSE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void probe(long intervalNanos) {
+        if (!NodeStart.awaitsPlugins()) {
+            paths.checkChangedAgents();
+            if (intervalNanos > 0) {
+                paths.checkIfDue(intervalNanos);
+            }
         }
     }
 

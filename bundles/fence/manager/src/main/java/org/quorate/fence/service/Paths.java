@@ -153,6 +153,30 @@ final class Paths {
         }
     }
 
+    /** Repeats the probes whose agent has since appeared, been replaced or disappeared. */
+    void checkChangedAgents() {
+        var changed = devices.agents().takeChanged();
+        if (changed.isEmpty()) {
+            return;
+        }
+        try {
+            for (var node : file.nodes().entrySet()) {
+                for (var step : node.getValue().stream()
+                        .flatMap(level -> level.steps().stream())
+                        .toList()) {
+                    if (changed.contains(step.agent())
+                            && probes.last(node.getKey(), step.device()).isPresent()) {
+                        look(node.getKey(), step);
+                    }
+                }
+            }
+        } catch (FenceRefusedException _) {
+            // Reported when the file changed.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt(); // the service is stopping
+        }
+    }
+
     private boolean isListedAsOff(String node) {
         try {
             return all().stream()

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceEvidence;
@@ -31,6 +32,34 @@ class PathsTest {
         proofs.add(new FenceProof(
                 "n2", action, FenceEvidence.POWER, List.of(device), "n3", "root@pam", 1, time, Duration.ZERO));
         return first();
+    }
+
+    @Test
+    void aDeviceIsProbedWhenItsAgentAppearsIsReplacedOrDisappears() throws Exception {
+        node.write(FenceFile.PATH, "device a late\nconnect a node=n2 plug=2\ndevice b pdu\nconnect b node=n2 plug=3\n");
+        var impatient = new Paths(
+                new Devices(node.devices.file(), node.agents, Duration.ofSeconds(2), _ -> false),
+                node.names,
+                List::of,
+                (_, _) -> {});
+        Callable<String> problem = () -> {
+            impatient.checkChangedAgents();
+            impatient.checkIfDue(Long.MAX_VALUE);
+            return impatient.all().getFirst().look().orElseThrow().problem();
+        };
+        assertThat(problem.call()).contains("agent late is not installed");
+
+        var first = node.agent("late");
+        assertThat(problem.call()).isEmpty();
+
+        node.agents.remove(first);
+        var second = node.agent("late");
+        second.down = true;
+        assertThat(problem.call()).contains("unreachable");
+
+        node.agents.remove(second);
+        assertThat(problem.call()).contains("agent late is not installed");
+        assertThat(node.calls).containsOnlyOnce("pdu STATUS 3");
     }
 
     @Test
