@@ -9,6 +9,9 @@ import java.util.function.Predicate;
  * an idle feature.
  */
 public interface ExtensionUsage {
+    /** A property that each service is considered to have: the symbolic name of its bundle. */
+    String BUNDLE = "bundle.symbolic.name";
+
     /**
      * One entry of a configuration, and the services that can serve it.
      *
@@ -31,5 +34,5 @@ public interface ExtensionUsage {
     }
 
     /** Returns what this node's configuration selects, whether it is installed or not. Needs no quorum. */
-    List<Use> uses();
+    List<Use> uses() throws Exception;
 }

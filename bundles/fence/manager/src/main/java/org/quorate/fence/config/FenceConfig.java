@@ -56,25 +56,40 @@ public final class FenceConfig {
      */
     public static FenceConfig parse(String text, String file) throws FenceConfigException {
         var config = new FenceConfig(file);
+        var problems = config.read(text);
+        if (!problems.isEmpty()) {
+            throw new FenceConfigException(problems.toArray(String[]::new));
+        }
+        return config;
+    }
+
+    /** Returns the agent of each device. Ignores invalid lines. */
+    public static SortedMap<String, String> agents(String text) {
+        var config = new FenceConfig(PATH);
+        config.read(text);
+        var agents = new TreeMap<String, String>();
+        config.devices.forEach((name, device) -> agents.put(name, device.agent()));
+        return agents;
+    }
+
+    /** Adds the valid lines, and returns the problems of the others. */
+    private List<String> read(String text) {
         var problems = new ArrayList<String>();
         int number = 0;
         for (var line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
             number++;
             var tokenizer = new LineTokenizer();
             try {
-                config.add(tokenizer.split(line), number);
+                add(tokenizer.split(line), number);
                 if (tokenizer.invisibleCharacter().isPresent()) {
-                    config.warnings.put(number, tokenizer.invisibleCharacter().get());
+                    warnings.put(number, tokenizer.invisibleCharacter().get());
                 }
             } catch (FenceConfigException e) {
                 problems.add(
                         "line " + number + ": " + tokenizer.invisibleCharacter().orElse(e.getMessage()));
             }
         }
-        if (!problems.isEmpty()) {
-            throw new FenceConfigException(problems.toArray(String[]::new));
-        }
-        return config;
+        return problems;
     }
 
     private void add(List<String> words, int line) throws FenceConfigException {

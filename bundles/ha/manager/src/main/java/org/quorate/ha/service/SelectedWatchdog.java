@@ -54,11 +54,16 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
     SelectedWatchdog(
             String setting, Duration defaultTimeout, Providers<WatchdogProvider> providers, ProcessMemory memory) {
         var typed = TYPED.matcher(setting);
-        this.type = typed.matches() ? typed.group(1) : KERNEL;
+        this.type = type(setting);
         this.device = typed.matches() ? typed.group(2) : setting;
         this.defaultTimeout = defaultTimeout;
         this.providers = providers;
         this.memory = memory;
+    }
+
+    static String type(String setting) {
+        var typed = TYPED.matcher(setting);
+        return typed.matches() ? typed.group(1) : KERNEL;
     }
 
     /** Creates a registry that contains the built-in provider. */

@@ -11,6 +11,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.Constants;
+import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.SynchronousBundleListener;
@@ -43,6 +44,12 @@ final class ComponentFaults {
                         scan(List.of(context.getBundles()));
                     }
                 });
+        // The failure of a delayed component shows only as an error of its service factory.
+        context.addFrameworkListener(event -> {
+            if (event.getType() == FrameworkEvent.ERROR) {
+                scan(List.of(context.getBundles()));
+            }
+        });
         context.addBundleListener((SynchronousBundleListener) event -> {
             if (event.getType() == BundleEvent.STOPPED || event.getType() == BundleEvent.STARTING) {
                 FAILED.values().removeIf(failed -> failed.bundle().equals(event.getBundle()));

@@ -18,6 +18,8 @@ import org.osgi.service.component.runtime.dto.ReferenceDTO;
 
 /** A snapshot of one configuration of a Declarative Services component. */
 record ComponentState(Bundle bundle, ComponentConfigurationDTO dto) {
+    private static final int ATTEMPTS = 3;
+
     /** A reference to services of one interface; the target is a filter, or empty. */
     record Need(String type, String target) {
         boolean isMetBy(Map<String, Object> service) {
@@ -33,6 +35,18 @@ record ComponentState(Bundle bundle, ComponentConfigurationDTO dto) {
 
     /** Returns the components of the started bundles among these. Runs none of their code. */
     static List<ComponentState> of(BundleContext context, Collection<Bundle> bundles) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return read(context, bundles);
+            } catch (RuntimeException e) { // a bundle or service can disappear while the runtime describes it
+                if (attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static List<ComponentState> read(BundleContext context, Collection<Bundle> bundles) {
         return Services.call(
                         context,
                         context.getServiceReference(ServiceComponentRuntime.class),

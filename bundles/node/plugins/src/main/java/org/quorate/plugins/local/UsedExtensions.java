@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,16 +40,32 @@ final class UsedExtensions {
                 .flatMap(Services::registered)
                 .filter(service ->
                         Services.types(Services.properties(service)).anyMatch(ExtensionUsage.class.getName()::equals))
-                .flatMap(service -> call(service, usage -> ((ExtensionUsage) usage).uses()).stream())
+                .flatMap(service -> call(service, UsedExtensions::uses).stream())
                 .flatMap(List::stream)
                 .filter(use -> isProvided(use, bundles))
                 .toList();
     }
 
+    private static List<Use> uses(Object usage) {
+        try {
+            return ((ExtensionUsage) usage).uses();
+        } catch (Exception e) {
+            LOG.log(Level.WARNING, "the health gate cannot read a configuration, and does not protect its plugins", e);
+            return List.of();
+        }
+    }
+
+    private static Map<String, Object> properties(ServiceReference<?> service) {
+        var properties = new HashMap<>(Services.properties(service));
+        Optional.ofNullable(service.getBundle())
+                .ifPresent(bundle -> properties.put(ExtensionUsage.BUNDLE, Bundles.name(bundle)));
+        return properties;
+    }
+
     boolean isProvided(Use use, Collection<Bundle> bundles) {
         return bundles.stream()
                 .flatMap(Services::registered)
-                .filter(service -> matches(use, Services.properties(service)))
+                .filter(service -> matches(use, properties(service)))
                 .sorted(Comparator.reverseOrder())
                 .anyMatch(service -> call(service, use.accepts()::test).orElse(false));
     }

@@ -45,8 +45,12 @@ final class Watchdogs {
         providers.removeIf(registration -> registration.provider() == provider);
     }
 
+    static String type(String setting) {
+        return Name.of(setting).type();
+    }
+
     boolean hasProvider(String setting) {
-        var type = Name.of(setting).type();
+        var type = type(setting);
         return providers.stream().anyMatch(registration -> registration.type().equals(type));
     }
 
