@@ -1,7 +1,9 @@
 package org.quorate.pve.formats;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Recognizes ACL paths that are probably mistakes. */
@@ -16,12 +18,22 @@ public final class AclPaths {
      * of its own, so only a near miss of a built-in one is reported.
      */
     public static Optional<String> problem(String path) {
+        return problem(path, Set.of());
+    }
+
+    /** Also accepts the top-level paths that are named after the areas of these privileges, such as {@code /san} for {@code San.Audit}. */
+    public static Optional<String> problem(String path, Set<String> privileges) {
         if (!PATH.matcher(path).matches()) {
             return Optional.of("matches nothing; write an absolute path without wildcards, such as /vms/100"
                     + InvisibleCharacters.hint(path));
         }
         var parts = path.substring(1).split("/", 2);
-        if (!AREAS.contains(parts[0]) && Spelling.nearest(parts[0], AREAS).isPresent()) {
+        boolean isOfPlugin = !Set.of("vm", "sys").contains(parts[0])
+                && privileges.stream()
+                        .anyMatch(name -> name.toLowerCase(Locale.ROOT).startsWith(parts[0] + "."));
+        if (!isOfPlugin
+                && !AREAS.contains(parts[0])
+                && Spelling.nearest(parts[0], AREAS).isPresent()) {
             return Optional.of("matches nothing built in" + Spelling.hint(parts[0], AREAS));
         }
         if (parts.length == 2 && parts[0].equals("vms") && !parts[1].matches("[1-9][0-9]{0,8}")) {

@@ -62,12 +62,14 @@ record AclEdit(
     }
 
     /** Describes the parts of the change that are accepted although they have no effect. */
-    List<String> warnings(UserConfig before, boolean delete) {
+    List<String> warnings(UserConfig before, boolean delete, Set<String> privileges) {
         if (subjects().isEmpty()) {
             return List.of("nothing was changed; give --users, --groups or --tokens");
         }
         if (!delete) {
-            return AclPaths.problem(path.normalized()).map(problem -> "path " + path.text() + " " + problem).stream()
+            return AclPaths.problem(path.normalized(), privileges)
+                    .map(problem -> "path " + path.text() + " " + problem)
+                    .stream()
                     .toList();
         }
         var onPath = before.rules().stream()

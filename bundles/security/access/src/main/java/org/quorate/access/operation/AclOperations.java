@@ -70,7 +70,8 @@ public final class AclOperations implements OperationProvider {
             }
             return next;
         });
-        edit.warnings(before, delete).forEach(warning -> context.warn("warning: " + warning));
+        edit.warnings(before, delete, accounts.knownRoles().getOrDefault("Administrator", Set.of()))
+                .forEach(warning -> context.warn("warning: " + warning));
     }
 
     @Operation("Revoke roles on a path.")

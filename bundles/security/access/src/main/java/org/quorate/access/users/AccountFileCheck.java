@@ -3,13 +3,12 @@ package org.quorate.access.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
-import org.osgi.service.component.annotations.Component;
+import java.util.Set;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
 
 /** Reports the lines of the account files that are invalid or have no effect. */
-@Component
-public final class AccountFileCheck implements FileCheck {
+record AccountFileCheck(Set<String> pluginPrivileges) implements FileCheck {
     @Override
     public List<String> files() {
         return List.of(AccountFiles.USERS, Passwords.FILE, Secrets.FILE);
@@ -22,7 +21,7 @@ public final class AccountFileCheck implements FileCheck {
         return switch (path) {
             case Passwords.FILE -> SecretProblems.ofPasswords(lines);
             case Secrets.FILE -> SecretProblems.ofTokens(lines);
-            default -> new UserConfigProblems(text).find(lines);
+            default -> new UserConfigProblems(text, pluginPrivileges).find(lines);
         };
     }
 

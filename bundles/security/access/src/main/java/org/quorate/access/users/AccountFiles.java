@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -33,10 +34,20 @@ public final class AccountFiles implements Accounts {
     private final Realms realms;
     private final Passwords passwords;
     private final Secrets secrets;
+    private final Supplier<Set<String>> pluginPrivileges;
 
     /** Over the tree of this node. */
     @Activate
-    public AccountFiles(@Reference ClusterTree tree) {
+    public AccountFiles(@Reference ClusterTree tree, @Reference PluginPrivileges plugins) {
+        this(tree, plugins::declared);
+    }
+
+    AccountFiles(ClusterTree tree) {
+        this(tree, Set::of);
+    }
+
+    private AccountFiles(ClusterTree tree, Supplier<Set<String>> pluginPrivileges) {
+        this.pluginPrivileges = pluginPrivileges;
         this.tree = tree;
         this.files = new TreeFiles(tree);
         this.realms = new Realms(files);
@@ -51,17 +62,21 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public Map<String, Set<String>> knownRoles() {
-        return Roles.builtIn(present().entries(Kind.ROLE).keySet());
+        return Roles.builtIn(present().entries(Kind.ROLE).keySet(), pluginPrivileges.get());
+    }
+
+    private Permissions permissions(UserConfig config) {
+        return new Permissions(config, pluginPrivileges.get());
     }
 
     @Override
     public Map<String, Boolean> privileges(String userOrToken, String path) {
-        return new Permissions(present()).privileges(userOrToken, path);
+        return permissions(present()).privileges(userOrToken, path);
     }
 
     @Override
     public Map<String, Map<String, Boolean>> privileges(String userOrToken) {
-        return new Permissions(present()).privileges(userOrToken);
+        return permissions(present()).privileges(userOrToken);
     }
 
     @Override
@@ -136,13 +151,13 @@ public final class AccountFiles implements Accounts {
     public Optional<String> findPrivilegeBeyond(Caller caller, UserConfig config, String user) {
         return caller.isRoot()
                 ? Optional.empty()
-                : new Delegation(caller.getName(), new Permissions(config)).privilegeBeyond(user);
+                : new Delegation(caller.getName(), permissions(config)).privilegeBeyond(user);
     }
 
     @Override
     public Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after) {
         return caller.isRoot()
                 ? Optional.empty()
-                : new Delegation(caller.getName(), new Permissions(before)).escalation(new Permissions(after));
+                : new Delegation(caller.getName(), permissions(before)).escalation(permissions(after));
     }
 }

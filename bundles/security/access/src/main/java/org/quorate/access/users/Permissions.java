@@ -26,6 +26,7 @@ final class Permissions {
     private final Map<String, Account> users = new HashMap<>();
     private final Map<String, Token> tokens = new HashMap<>();
     private final Map<String, Set<String>> roles;
+    private final Set<String> pluginPrivileges;
     private final Map<String, List<Rule>> rulesBySubject;
 
     /** The groups of each user, as ACL entries name them. */
@@ -57,7 +58,8 @@ final class Permissions {
         }
     }
 
-    Permissions(UserConfig config) {
+    Permissions(UserConfig config, Set<String> pluginPrivileges) {
+        this.pluginPrivileges = pluginPrivileges;
         config.entries(Kind.USER)
                 .forEach((id, fields) -> users.put(
                         id,
@@ -83,7 +85,7 @@ final class Permissions {
     }
 
     static Permissions of(String file) {
-        return new Permissions(UserConfig.parse(file));
+        return new Permissions(UserConfig.parse(file), Set.of());
     }
 
     /** Returns the users by id, such as {@code joe@pve}. */
@@ -146,9 +148,10 @@ final class Permissions {
         return poolsByMember;
     }
 
-    /** Returns the privileges that any role names. */
+    /** Returns the privileges that any role or plugin names. */
     Set<String> namedPrivileges() {
         var all = new TreeSet<>(Roles.PRIVILEGES);
+        all.addAll(pluginPrivileges);
         roles.values().forEach(all::addAll);
         return all;
     }

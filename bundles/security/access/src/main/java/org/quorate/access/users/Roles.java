@@ -88,8 +88,15 @@ final class Roles {
     }
 
     /** Returns the built-in roles that apply in addition to these roles of {@code user.cfg}. */
-    static Map<String, Set<String>> builtIn(Set<String> defined) {
+    static Map<String, Set<String>> builtIn(Set<String> defined, Set<String> pluginPrivileges) {
         var roles = new TreeMap<>(KNOWN);
+        roles.replaceAll((role, privileges) -> {
+            var all = new TreeSet<>(privileges);
+            pluginPrivileges.stream()
+                    .filter(privilege -> has(role, Map.of(), privilege))
+                    .forEach(all::add);
+            return all;
+        });
         roles.keySet().removeIf(role -> defined.contains(role) && !isReserved(role));
         return roles;
     }

@@ -32,6 +32,8 @@ final class UserConfigProblems {
     /** Bounds the time of a check, because a suggestion compares a name with all others. */
     private static final int MAX_SUGGESTIONS = 20;
 
+    private final Set<String> pluginPrivileges;
+    private final Set<String> knownPrivileges = new TreeSet<>(Roles.PRIVILEGES);
     private final Set<String> users;
     private final Set<String> tokens;
     private final Set<String> groups;
@@ -42,7 +44,9 @@ final class UserConfigProblems {
     private final List<FileProblem> problems = new ArrayList<>();
     private int number;
 
-    UserConfigProblems(String text) {
+    UserConfigProblems(String text, Set<String> pluginPrivileges) {
+        this.pluginPrivileges = pluginPrivileges;
+        knownPrivileges.addAll(pluginPrivileges);
         var file = UserConfig.parse(text);
         users = file.entries(Kind.USER).keySet();
         tokens = file.entries(Kind.TOKEN).keySet();
@@ -149,19 +153,19 @@ final class UserConfigProblems {
                     + "; rename it, or remove the line to use the built-in role");
         }
         for (var privilege : privileges) {
-            if (!Roles.PRIVILEGES.contains(privilege) && !isOfPlugin(privilege)) {
+            if (!knownPrivileges.contains(privilege) && !isOfPlugin(privilege)) {
                 report("privilege " + quote(privilege) + " is unknown and grants nothing built in"
-                        + remedy(privilege, Roles.PRIVILEGES, "remove it"));
+                        + remedy(privilege, knownPrivileges, "remove it, or install the plugin that declares it"));
             }
         }
     }
 
-    /** A plugin may check any privilege, so a well-formed name in an area of its own is accepted. */
-    private static boolean isOfPlugin(String privilege) {
+    /** A plugin may be absent or declare nothing, so a well-formed name in an area of its own is accepted. */
+    private boolean isOfPlugin(String privilege) {
         var area = privilege.substring(0, privilege.indexOf('.') + 1);
-        return privilege.matches("[A-Za-z0-9]+(\\.[A-Za-z0-9]+)+")
-                && Roles.PRIVILEGES.stream().noneMatch(known -> known.regionMatches(true, 0, area, 0, area.length()))
-                && Spelling.nearest(privilege, Roles.PRIVILEGES).isEmpty();
+        return privilege.matches(PluginPrivileges.NAME)
+                && knownPrivileges.stream().noneMatch(known -> known.regionMatches(true, 0, area, 0, area.length()))
+                && Spelling.nearest(privilege, knownPrivileges).isEmpty();
     }
 
     private void checkPool(String id, Set<String> guests, Set<String> storages) {
@@ -217,7 +221,7 @@ final class UserConfigProblems {
     }
 
     private void checkPath(String path) {
-        var problem = AclPaths.problem(path);
+        var problem = AclPaths.problem(path, pluginPrivileges);
         if (problem.isPresent()) {
             report("path " + quote(path) + " " + problem.get());
         } else if (path.startsWith(POOL_PATH)) {

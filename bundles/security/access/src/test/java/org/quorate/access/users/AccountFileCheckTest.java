@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class AccountFileCheckTest {
     private static final String TOKENS = "a@b.org@pve!t 1234\n\n";
 
     private static List<FileProblem> check(String path, String text) {
-        return new AccountFileCheck().check(path, text.getBytes(UTF_8));
+        return new AccountFileCheck(Set.of()).check(path, text.getBytes(UTF_8));
     }
 
     private static void assertReported(String path, String valid, String line, String message) {
@@ -36,6 +37,16 @@ class AccountFileCheckTest {
                     assertThat(problem.line()).isEqualTo(valid.lines().count() + 1);
                     assertThat(problem.message()).contains(message).doesNotContain("SECRET");
                 });
+    }
+
+    @Test
+    void declaredPrivilegesAndTheirPathAreKnownAndMisspellingsAreReported() {
+        var file = "role:San:VM.Mirror,San.Audit,San.Modfy,Other.Thing:\nacl:1:/san/a:root@pam:San:\n";
+        assertThat(new AccountFileCheck(Set.of("VM.Mirror", "San.Audit", "San.Modify"))
+                        .check("user.cfg", file.getBytes(UTF_8)))
+                .singleElement()
+                .asString()
+                .contains("'San.Modfy' is unknown", "San.Modify");
     }
 
     @Test
