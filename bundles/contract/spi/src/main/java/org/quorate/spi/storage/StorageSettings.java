@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * One section of {@code storage.cfg}.
  *
- * @param keys the keys as written; a driver must validate those that it uses
+ * @param keys the keys as written, and the secret options; a driver must validate those that it uses
  * @param content the allowed content types, with the default of the type applied
  * @param shared whether all nodes see the same data
  */
@@ -15,5 +15,11 @@ public record StorageSettings(String id, String type, Map<String, String> keys, 
     public StorageSettings {
         keys = Map.copyOf(keys);
         content = List.copyOf(content);
+    }
+
+    /** Omits the values of the keys, which may be secret. */
+    @Override
+    public String toString() {
+        return type + ": " + id + " " + keys.keySet();
     }
 }

@@ -1,6 +1,6 @@
 /** Defines the plugins that add storage types. See {@link org.quorate.spi.storage.StorageDriver}. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.spi.storage;
 

@@ -4,7 +4,8 @@ package org.quorate.pve.formats;
 public final class FormatException extends Exception {
     private static final long serialVersionUID = 1;
 
-    FormatException(String message) {
+    /** Creates the exception with the problem and its remedy. */
+    public FormatException(String message) {
         super(message);
     }
 }

@@ -53,6 +53,11 @@ public final class KeySchema {
         return new KeySchema(keys, true);
     }
 
+    /** Refuses unknown keys. */
+    public KeySchema closed() {
+        return new KeySchema(keys, false);
+    }
+
     private KeySchema with(Key key, String... names) {
         var all = new HashMap<>(keys);
         for (var name : names) {

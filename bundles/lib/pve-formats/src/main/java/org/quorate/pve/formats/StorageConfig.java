@@ -71,7 +71,12 @@ public final class StorageConfig {
 
     /** Returns the invalid lines, in order. */
     public List<FormatProblem> problems() {
-        var problems = new ArrayList<>(StorageType.SCHEMA.problems(file));
+        return problems(StorageType.SCHEMA);
+    }
+
+    /** Returns the invalid lines, in order, for types that can include those of plugins. */
+    public List<FormatProblem> problems(SectionSchema types) {
+        var problems = new ArrayList<>(types.problems(file));
         for (var section : file.sections()) {
             if (!section.name().matches(ID)
                     && InvisibleCharacters.find(section.name()).isEmpty()) {

@@ -142,7 +142,7 @@ public record StorageType(KeySchema keys, List<String> defaultContent, boolean s
     /** Returns the type with a name. An unknown type, such as that of a plugin, has the common keys and accepts any other. */
     public static StorageType of(String name) {
         var known = TYPES.get(name);
-        return known != null ? known : new StorageType(withContent(COMMON, ANY).open(), List.of(), false, false);
+        return known != null ? known : new StorageType(withContent(COMMON, ANY).open(), List.of(IMAGES), false, false);
     }
 
     private static Map.Entry<String, StorageType> local(

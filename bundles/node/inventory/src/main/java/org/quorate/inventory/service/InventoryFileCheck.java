@@ -10,11 +10,10 @@ import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
 
-/** Checks the files that describe guests, storage, zones, and replication and backup jobs. */
+/** Checks the files that describe guests, zones, and replication and backup jobs. */
 @Component(service = FileCheck.class)
 public final class InventoryFileCheck implements FileCheck {
     @Override
@@ -22,7 +21,6 @@ public final class InventoryFileCheck implements FileCheck {
         return List.of(
                 GuestType.QEMU.glob(),
                 GuestType.LXC.glob(),
-                StorageConfig.FILE,
                 ResourceReader.ZONES,
                 ReplicationConfig.FILE,
                 BackupJobs.FILE,
@@ -32,7 +30,6 @@ public final class InventoryFileCheck implements FileCheck {
     @Override
     public List<FileProblem> check(String path, byte[] content) {
         return switch (path) {
-            case StorageConfig.FILE -> warnings(StorageConfig.parse(content).problems());
             case ResourceReader.ZONES ->
                 warnings(
                         SectionFile.parse(path, SectionSyntax.STANDARD, content).problems());

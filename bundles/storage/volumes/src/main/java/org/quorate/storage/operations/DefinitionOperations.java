@@ -1,25 +1,31 @@
 package org.quorate.storage.operations;
 
+import static org.quorate.storage.operations.DefinitionChange.PASSWORD;
+
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.quorate.access.Caller;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.edit.DigestParameter;
 import org.quorate.pve.edit.SchemaParameters;
+import org.quorate.pve.edit.StorageRules;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
-import org.quorate.pve.formats.StorageType;
 import org.quorate.pve.formats.ValueType;
+import org.quorate.pve.formats.Values;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Inline;
@@ -36,19 +42,28 @@ import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.spi.storage.StorageDriver;
+import org.quorate.storage.driver.SecretFiles;
 import org.quorate.tree.ClusterTree;
 
 /** Reads and changes the definitions in {@code storage.cfg}. A change neither creates, mounts nor erases anything on a node. */
 @Component
 public final class DefinitionOperations implements OperationProvider {
     private static final String ALLOCATE = "Datastore.Allocate";
-    private static final String PASSWORD = "password";
-    private static final Set<String> WITH_PASSWORD = Set.of("cifs", "pbs", "esxi");
+
+    /** The keys that mean the same for every type, and can be changed without its plugin. */
+    private static final Set<String> PLACEMENT = Set.of("nodes", "disable");
 
     /** Proxmox VE stores these parameters below {@code priv}, and only a marker in {@code storage.cfg}. */
     private static final List<String> KEY_MATERIAL = List.of("encryption-key", "master-pubkey", "keyring");
 
     private final ConfigFiles files;
+
+    @Reference(service = StorageDriver.class)
+    volatile List<Map<String, Object>> drivers = List.of();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    private volatile @Nullable NodeDirectory nodes;
 
     /** A storage with the keys of its section. */
     public record Definition(
@@ -67,11 +82,12 @@ public final class DefinitionOperations implements OperationProvider {
     public record StorageKeys(
             @Secret
             @Field(
-                    value = "password (cifs, pbs, esxi), which is stored below priv",
+                    value = "password (cifs, pbs, esxi, plugins), which is stored below priv",
                     pattern = "[^\\r\\n]*",
                     longest = OpenParameters.MAX_VALUE_CHARS)
             Optional<String> password,
 
+            @Secret
             @Keys({
                 "content TYPES: content types, such as images,iso",
                 "nodes NODES: the nodes that have the storage (default: all)",
@@ -87,18 +103,25 @@ public final class DefinitionOperations implements OperationProvider {
             })
             OpenParameters given) {
 
-        /** Returns the keys for {@code storage.cfg}, which every user of a node can read. */
-        Map<String, String> withoutSecrets(String type) {
+        /** Returns the keys and the password, and refuses secrets that the type cannot store. */
+        Map<String, String> all(String type, StorageRules rules) {
             for (var key : KEY_MATERIAL) {
-                if (given.values().containsKey(key)) {
+                if (given.values().containsKey(key) && !rules.secrets().contains(key)) {
                     throw OperationException.invalid(
                             key, "is not supported; store the key below priv and edit storage.cfg");
                 }
             }
-            if (password.isPresent() && !WITH_PASSWORD.contains(type)) {
+            if (password.isPresent() && !rules.secrets().contains(PASSWORD)) {
                 throw OperationException.invalid(PASSWORD, "is not supported for storage type " + type);
             }
-            return given.values();
+            return withPassword(given.values());
+        }
+
+        /** Adds the password as it was given. Validation strips the spaces around a value. */
+        Map<String, String> withPassword(Map<String, String> values) {
+            var all = new TreeMap<>(values);
+            password.ifPresent(text -> all.put(PASSWORD, text));
+            return all;
         }
     }
 
@@ -112,8 +135,20 @@ public final class DefinitionOperations implements OperationProvider {
         return StorageConfig.parse(files.read(StorageConfig.FILE));
     }
 
-    private static Definition definition(StorageConfig config, StorageDefinition storage) {
-        return new Definition(storage.id(), storage.type(), config.digest(), storage.values());
+    private StorageRules rules(String type) {
+        return StorageRules.byType(drivers).getOrDefault(type, StorageRules.undeclared(type));
+    }
+
+    private Definition definition(StorageConfig config, StorageDefinition storage) {
+        var rules = rules(storage.type());
+        var values = new TreeMap<>(storage.values());
+        rules.keys().typed(storage.section().properties()).forEach((key, value) -> {
+            if (value instanceof Long && values.get(key) instanceof String) {
+                values.put(key, value);
+            }
+        });
+        values.keySet().removeAll(rules.secrets());
+        return new Definition(storage.id(), storage.type(), config.digest(), values);
     }
 
     @Operation("List the storage definitions.")
@@ -147,20 +182,30 @@ public final class DefinitionOperations implements OperationProvider {
             @Name("storage") @Field(value = "storage ID", pattern = StorageConfig.ID, rule = StorageConfig.ID_RULE)
                     String id,
             @Field("storage type, such as dir or nfs") String type,
-            StorageKeys parameters)
+            StorageKeys parameters,
+            OperationContext context)
             throws InterruptedException {
-        var types = String.join(", ", new TreeSet<>(StorageType.SCHEMA.types().keySet()));
-        var keys = StorageType.SCHEMA
-                .keys(type)
-                .orElseThrow(() -> OperationException.invalid("type", "must be one of " + types));
-        var values = SchemaParameters.forCreate(keys, parameters.withoutSecrets(type));
+        var types = StorageRules.byType(drivers);
+        var rules = types.get(type);
+        if (rules == null) {
+            throw OperationException.invalid(
+                    "type",
+                    "must be one of " + String.join(", ", types.keySet())
+                            + "; other types need their plugin on this node");
+        }
+        var change = new DefinitionChange(
+                id,
+                type,
+                rules,
+                parameters.withPassword(SchemaParameters.forCreate(rules.keys(), parameters.all(type, rules))));
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, DigestParameter.ANY, file -> {
             if (new StorageConfig(file).find(id).isPresent()) {
                 throw OperationException.invalid("storage", "storage '" + id + "' already exists");
             }
-            return file.with(type + ":" + id, values);
+            return file.with(type + ":" + id, change.ofSection(Map.of()));
         });
-        storePassword(id, type, parameters.password.orElse(null));
+        change.storeSecrets(files, true);
+        warnOfUnknownNodes(change, context);
         return new Changed(id, type);
     }
 
@@ -181,66 +226,72 @@ public final class DefinitionOperations implements OperationProvider {
                 && update.deleted().isEmpty()) {
             throw new OperationException(Kind.INVALID, "no change is given; --help lists the options");
         }
-        if (update.deleted().contains(PASSWORD)
-                && !parameters.password.orElse("").isEmpty()) {
-            throw OperationException.invalid("delete", "cannot set and delete 'password' in one request");
-        }
-        var type = new AtomicReference<>("");
+        var applied = new AtomicReference<DefinitionChange>();
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, update.digest(), file -> {
             var config = new StorageConfig(file);
             var storage = id.in(config);
-            type.set(storage.type());
-            var keys = StorageType.of(storage.type()).keys();
-            for (var key : storage.section().properties().keySet()) {
-                keys = keys.type(key).isPresent() ? keys : keys.optional(ValueType.STRING, key);
-            }
-            keys = WITH_PASSWORD.contains(storage.type()) ? keys.optional(ValueType.STRING, PASSWORD) : keys;
-            return config.with(
-                    storage,
-                    SchemaParameters.forUpdate(
-                            keys, storage.section(), parameters.withoutSecrets(storage.type()), update));
+            var change = validate(storage, parameters, update);
+            applied.set(change);
+            return config.with(storage, change.ofSection(storage.section().properties()));
         });
-        var changed = new Changed(id.text(), String.valueOf(type.get()));
-        storePassword(
-                id.text(),
-                changed.type(),
-                parameters.password.orElse(update.deleted().contains(PASSWORD) ? "" : null));
-        return changed;
+        var change = Objects.requireNonNull(applied.get());
+        change.storeSecrets(files, false);
+        warnOfUnknownNodes(change, context);
+        return new Changed(id.text(), change.type());
     }
 
-    @Operation("Remove the definition of a storage, and its password.\nIts data remains.")
+    private DefinitionChange validate(StorageDefinition storage, StorageKeys parameters, UpdateParameters update) {
+        var rules = rules(storage.type());
+        var keys = rules.withOptionalSecrets();
+        for (var key : storage.section().properties().keySet()) {
+            keys = keys.type(key).isPresent() ? keys : keys.optional(ValueType.STRING, key);
+        }
+        var values = SchemaParameters.forUpdate(keys, storage.section(), parameters.all(storage.type(), rules), update);
+        // Without the declaration, a secret could not be told from another key.
+        boolean lacksPlugin = !rules.declared() && files.read(SecretFiles.options(storage.id())).length > 0;
+        values.forEach((key, value) -> {
+            if (lacksPlugin && !PLACEMENT.contains(key)) {
+                throw OperationException.invalid(
+                        key, "can be changed only on a node with the plugin for storage type " + storage.type());
+            }
+            if (value.isEmpty() && rules.keys().requiredKeys().contains(key)) {
+                throw OperationException.invalid(key, "is required");
+            }
+        });
+        return new DefinitionChange(storage.id(), storage.type(), rules, parameters.withPassword(values));
+    }
+
+    /** An unknown node is not an error, because it may join later. */
+    private void warnOfUnknownNodes(DefinitionChange change, OperationContext context) {
+        var cluster = nodes;
+        for (var node : Values.list(change.values().getOrDefault("nodes", ""))) {
+            if (cluster != null && cluster.find(node).isEmpty()) {
+                context.warn("warning: node '" + node
+                        + "' is not in the cluster; unless it will join, correct it with 'pvesm set " + change.id()
+                        + " --nodes'");
+            }
+        }
+    }
+
+    @Operation("Remove the definition of a storage, and its secrets.\nIts data remains.")
     @Route("DELETE /storage/{storage}")
     @Command("storage|pvesm remove {storage}")
     @Allowed(value = ALLOCATE, path = "/storage")
     public void delete(@Name("storage") @Field("storage ID") StorageId id, DigestParameter digest)
             throws InterruptedException {
-        var type = new AtomicReference<>("");
+
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, digest, file -> {
             var storage = id.in(new StorageConfig(file));
             if (id.text().equals(StorageConfig.LOCAL)) {
                 throw OperationException.invalid("storage", "storage 'local' always exists; set disable=1 instead");
             }
-            type.set(storage.type());
+
             return file.without(storage.section().id());
         });
-        storePassword(id.text(), String.valueOf(type.get()), "");
+        DefinitionChange.removeSecrets(files, id.text());
     }
 
     static ProgramResult silent(Changed result) {
         return ProgramResult.of(ProgramResult.OK, "", result);
-    }
-
-    /** Keeps the password if it is null, and removes it if it is empty. */
-    private void storePassword(String id, String type, @Nullable String password) throws InterruptedException {
-        var path = "priv/storage/" + id + ".pw";
-        if (password == null || !WITH_PASSWORD.contains(type)) {
-            return;
-        }
-        var line = (type.equals("cifs") ? "password=" : "") + password + "\n"; // mount.cifs reads the file
-        files.storeSecret(
-                path,
-                password.isEmpty() ? "" : line,
-                reason -> "storage.cfg was changed, but " + path + " was not: " + reason
-                        + "; set or remove the password again");
     }
 }

@@ -1,10 +1,13 @@
 package org.quorate.storage.service;
 
+import java.util.HashMap;
 import java.util.List;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
+import org.quorate.storage.driver.FileDriver;
+import org.quorate.storage.driver.SecretFiles;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -35,10 +38,16 @@ record Definitions(ClusterTree tree, String node) {
         return settings(storage);
     }
 
-    static StorageSettings settings(StorageDefinition storage) {
-        // The default content of a plugin's type is not known here.
+    /** Returns the settings for the driver, which include the secrets if that is a plugin. */
+    StorageSettings settings(StorageDefinition storage) throws StorageException {
+        var keys = new HashMap<>(storage.section().properties());
+        if (!FileDriver.TYPES.contains(storage.type()) && storage.id().matches(StorageConfig.ID)) {
+            keys.putAll(SecretFiles.parse(read(SecretFiles.options(storage.id()))));
+            SecretFiles.lines(read(SecretFiles.password(storage.id())))
+                    .findFirst()
+                    .ifPresent(line -> keys.put("password", line));
+        }
         var content = storage.content().isEmpty() ? List.of("images") : storage.content();
-        return new StorageSettings(
-                storage.id(), storage.type(), storage.section().properties(), content, storage.isShared());
+        return new StorageSettings(storage.id(), storage.type(), keys, content, storage.isShared());
     }
 }

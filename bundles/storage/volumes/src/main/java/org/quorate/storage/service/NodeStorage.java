@@ -38,6 +38,7 @@ import org.quorate.storage.driver.HostPaths;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.LvmDriver;
 import org.quorate.storage.driver.Mounts;
+import org.quorate.storage.driver.SecretFiles;
 import org.quorate.storage.driver.StorageTools;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.tree.ClusterTree;
@@ -97,8 +98,7 @@ public final class NodeStorage implements Volumes, Storages {
         definitions = files;
         this.mounts = mounts;
         drivers = new Drivers(
-                new FileDriver(
-                        paths, programs, mounts, id -> new String(files.read("priv/storage/" + id + ".pw"), UTF_8)),
+                new FileDriver(paths, programs, mounts, id -> new String(files.read(SecretFiles.password(id)), UTF_8)),
                 new LvmDriver(programs, node));
         locks = new StorageLocks(tree);
         probes = new StatusProbes(drivers);
@@ -128,7 +128,7 @@ public final class NodeStorage implements Volumes, Storages {
         var storages = definitions.config().storages().stream()
                 .filter(storage -> selected.test(storage.id()))
                 .toList();
-        return probes.measure(storages, definitions.node(), mount, mount ? MOUNT_TIMEOUT : STATUS_TIMEOUT);
+        return probes.measure(storages, definitions, mount, mount ? MOUNT_TIMEOUT : STATUS_TIMEOUT);
     }
 
     @Override
@@ -185,7 +185,7 @@ public final class NodeStorage implements Volumes, Storages {
                         definitions.config().find(id.get().storage()).filter(each -> each.isOn(definitions.node()));
                 if (storage.isPresent()) {
                     drivers.requirePresent(
-                            Definitions.settings(storage.get()), id.get().name());
+                            definitions.settings(storage.get()), id.get().name());
                 }
             }
             return Optional.empty();
@@ -242,14 +242,14 @@ public final class NodeStorage implements Volumes, Storages {
         var storage = definitions
                 .config()
                 .find(id.storage())
-                .filter(definition -> !(drivers.of(definition.type()).orElse(null) instanceof FileDriver))
-                .map(Definitions::settings);
+                .filter(definition -> !(drivers.of(definition.type()).orElse(null) instanceof FileDriver));
         if (storage.isPresent()) {
+            var settings = definitions.settings(storage.get());
             explained(
                     "cannot deactivate volume " + volume,
-                    () -> drivers.query(storage.get(), "deactivate", driver -> {
-                        if (driver.find(storage.get(), id.name()).isPresent()) {
-                            driver.deactivate(storage.get(), id.name());
+                    () -> drivers.query(settings, "deactivate", driver -> {
+                        if (driver.find(settings, id.name()).isPresent()) {
+                            driver.deactivate(settings, id.name());
                         }
                         return true;
                     }));

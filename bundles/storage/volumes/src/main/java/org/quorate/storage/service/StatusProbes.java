@@ -29,13 +29,17 @@ final class StatusProbes {
     }
 
     /** Returns the status of each storage on a node. The timeout applies to all of them together. */
-    List<StorageStatus> measure(List<StorageDefinition> storages, String node, boolean connect, Duration timeout)
-            throws InterruptedException {
-        var probes = storages.stream()
-                .map(storage -> storage.isOn(node) && drivers.of(storage.type()).isPresent()
-                        ? start(new Request(Definitions.settings(storage), connect))
-                        : CompletableFuture.completedFuture(Optional.<StorageUsage>empty()))
-                .toList();
+    List<StorageStatus> measure(
+            List<StorageDefinition> storages, Definitions definitions, boolean connect, Duration timeout)
+            throws StorageException, InterruptedException {
+        var node = definitions.node();
+        var probes = new ArrayList<CompletableFuture<Optional<StorageUsage>>>();
+        for (var storage : storages) {
+            probes.add(
+                    storage.isOn(node) && drivers.of(storage.type()).isPresent()
+                            ? start(new Request(definitions.settings(storage), connect))
+                            : CompletableFuture.completedFuture(Optional.empty()));
+        }
         long deadline = System.nanoTime() + timeout.toNanos();
         var statuses = new ArrayList<StorageStatus>();
         for (int i = 0; i < storages.size(); i++) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.access.RootCaller;
 import org.quorate.operations.DirectCalls;
 import org.quorate.spi.operation.OperationException;
+import org.quorate.storage.driver.SecretFiles;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
 
@@ -22,7 +23,7 @@ class DefinitionOperationsTest {
     private static final String FOREIGN = "# ours\r\nplugin: far\r\n\ttoken  7\r\n";
 
     private final Map<String, String> files = new HashMap<>(Map.of("storage.cfg", FOREIGN));
-    private final DirectCalls calls = new DirectCalls(new DefinitionOperations((ClusterTree) Proxy.newProxyInstance(
+    private final DefinitionOperations operations = new DefinitionOperations((ClusterTree) Proxy.newProxyInstance(
             ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
                 var path = (String) arguments[0];
                 var content = files.getOrDefault(path, "").getBytes(UTF_8);
@@ -33,7 +34,24 @@ class DefinitionOperationsTest {
                     case "delete" -> CompletableFuture.completedFuture(files.remove(path));
                     default -> content;
                 };
-            })));
+            }));
+    private final DirectCalls calls = new DirectCalls(operations);
+
+    private static Map<String, Object> san() {
+        return Map.of(
+                "quorate.storage.type",
+                "san",
+                "quorate.storage.required",
+                List.of("array", "pin"),
+                "quorate.storage.optional",
+                List.of("port:integer", "mode:thin|thick"),
+                "quorate.storage.secrets",
+                List.of("pin", "chap"),
+                "quorate.storage.content",
+                List.of("rootdir", "images"),
+                "quorate.storage.shared",
+                true);
+    }
 
     private @Nullable Object request(String route, String... parameters) throws InterruptedException {
         return calls.request(new RootCaller(), route, parameters);
@@ -67,6 +85,81 @@ class DefinitionOperationsTest {
         var storage = (Map<?, ?>) Objects.requireNonNull(request("GET /storage/far"));
         request("PUT /storage/far", "digest=" + storage.get("digest"), "nodes=n1;n2");
         assertThat(files).containsEntry("storage.cfg", FOREIGN + "\tnodes n1,n2\r\n");
+    }
+
+    @Test
+    void aDeclaredTypeStatesItsDefaultsAndKeepsItsSecretsPrivate() throws Exception {
+        operations.drivers = List.of(san());
+        request("POST /storage", "storage=big", "type=san", "array=a1", "pin=first", "chap=two # words");
+        request("PUT /storage/big", "pin=second", "delete=shared,content");
+
+        assertThat(files.get("storage.cfg"))
+                .startsWith(FOREIGN)
+                .contains("shared 1", "content rootdir")
+                .doesNotContain("pin", "chap");
+        assertThat(files.get("priv/storage/big.secrets")).endsWith("\nchap two # words\npin second\n");
+        request("PUT /storage/big", "delete=chap");
+        assertThat(files.get("priv/storage/big.secrets")).doesNotContain("chap");
+
+        var before = Map.copyOf(files);
+        for (var key : List.of(
+                "array=a2",
+                "port=x",
+                "mode=fat",
+                "prot=1",
+                "content=iso",
+                "shared=no",
+                "pin=",
+                "delete=pin",
+                "pin=a\nb",
+                "password=a")) {
+            assertThatThrownBy(() -> request("PUT /storage/big", key)).as(key).isInstanceOf(OperationException.class);
+        }
+        assertThatThrownBy(() -> calls.command("pvesm add san other --array a1".split(" ")))
+                .hasMessageContaining("pin: is required");
+        assertThat(files).isEqualTo(before);
+    }
+
+    @Test
+    void aNodeWithoutThePluginChangesOnlyThePlacement() throws Exception {
+        operations.drivers = List.of(san());
+        request("POST /storage", "storage=big", "type=san", "array=a1", "pin=first");
+        var before = Map.copyOf(files);
+        operations.drivers = List.of();
+
+        for (var key : List.of("--chap=a", "--shared=0", "--delete=array")) {
+            assertThatThrownBy(() -> calls.command("pvesm", "set", "big", key))
+                    .hasMessageContaining("on a node with the plugin");
+        }
+        request("PUT /storage/big", "disable=1");
+        request("PUT /storage/big", "delete=disable");
+        assertThat(files).isEqualTo(before);
+        request("DELETE /storage/big");
+        assertThat(files).containsOnlyKeys("storage.cfg");
+    }
+
+    @Test
+    void aSecretThatWasWrittenByHandIsHiddenAndMovesWhenItIsSet() throws Exception {
+        operations.drivers = List.of(Map.of("quorate.storage.type", "plugin", "quorate.storage.secrets", "token"));
+        assertThat(String.valueOf(request("GET /storage/far"))).doesNotContain("token");
+        request("PUT /storage/far", "token=8");
+        assertThat(files.get("storage.cfg")).doesNotContain("token");
+        assertThat(files.get("priv/storage/far.secrets")).contains("token 8");
+    }
+
+    @Test
+    void aDriverWithoutADeclarationTakesAnyKeyAndHoldsImages() throws Exception {
+        operations.drivers = List.of(Map.of("quorate.storage.type", "old"));
+        request("POST /storage", "storage=aged", "type=old", "any=thing", "password=hidden");
+        assertThat(String.valueOf(request("GET /storage/aged"))).contains("any=thing", "content=images");
+        assertThat(files.get("storage.cfg")).doesNotContain("hidden");
+        assertThat(files).containsEntry("priv/storage/aged.pw", "hidden\n");
+    }
+
+    @Test
+    void secretsAreReadAfterAnEditOnWindows() {
+        assertThat(SecretFiles.parse("\uFEFFpin\t1 2\r\n\r\n # note\r\n".getBytes(UTF_8)))
+                .isEqualTo(Map.of("pin", "1 2"));
     }
 
     @Test
