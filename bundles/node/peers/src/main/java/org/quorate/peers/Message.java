@@ -25,8 +25,12 @@ sealed interface Message {
     record Request(int recipient, String id, String service, boolean encrypted, String network, String fingerprint)
             implements Message {}
 
-    /** Names where the node listens, and the fingerprint of its certificate. */
-    record Offer(int recipient, String id, String address, int port, String fingerprint) implements Message {}
+    /** Names where the node listens, the fingerprint of its certificate, and the plugin with the service, which is empty for a built-in one. */
+    record Offer(int recipient, String id, String address, int port, String fingerprint, String plugin)
+            implements Message {}
+
+    /** Reports that the caller has closed a connection to a plugin after a timeout. */
+    record Abandoned(int recipient, String id) implements Message {}
 
     /** Gives the reason why the node does not listen. */
     record Refusal(int recipient, String id, String reason) implements Message {}
@@ -49,7 +53,9 @@ sealed interface Message {
                 out.writeUTF(offer.address());
                 out.writeShort(offer.port());
                 out.writeUTF(offer.fingerprint());
+                out.writeUTF(offer.plugin());
             }
+            case Abandoned _ -> out.writeByte('A');
             case Refusal refusal -> {
                 out.writeByte('R');
                 out.writeUTF(refusal.reason());
@@ -67,7 +73,15 @@ sealed interface Message {
         return switch (in.readByte()) {
             case 'Q' ->
                 Optional.of(new Request(recipient, id, in.readUTF(), in.readBoolean(), in.readUTF(), in.readUTF()));
-            case 'O' -> Optional.of(new Offer(recipient, id, in.readUTF(), in.readUnsignedShort(), in.readUTF()));
+            case 'O' ->
+                Optional.of(new Offer(
+                        recipient,
+                        id,
+                        in.readUTF(),
+                        in.readUnsignedShort(),
+                        in.readUTF(),
+                        in.available() > 0 ? in.readUTF() : ""));
+            case 'A' -> Optional.of(new Abandoned(recipient, id));
             case 'R' -> Optional.of(new Refusal(recipient, id, in.readUTF()));
             default -> Optional.empty();
         };

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import org.quorate.access.NodeCertificates;
 import org.quorate.config.KnownNodes;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.peer.PeerService;
 import org.quorate.peers.Message.Offer;
@@ -34,12 +35,14 @@ final class Responder {
     private final NodeCertificates certificates;
     private final ScheduledExecutorService timer;
     private final Sender ring;
+    private final PluginSessions plugins;
 
     Responder(KnownNodes nodes, NodeCertificates certificates, ScheduledExecutorService timer, Sender ring) {
         this.nodes = nodes;
         this.certificates = certificates;
         this.timer = timer;
         this.ring = ring;
+        plugins = new PluginSessions(timer);
     }
 
     void add(String name, PeerService service) {
@@ -62,6 +65,10 @@ final class Responder {
 
     void close() {
         services.forEach(this::remove);
+    }
+
+    void abandoned(String id) {
+        plugins.abandoned(id);
     }
 
     /** Answers a request on a new thread. */
@@ -91,18 +98,30 @@ final class Responder {
                 throw new IOException("it does not provide " + request.service()
                         + "; check that it runs the same release and that its bundles are active");
             }
+            var origin = PluginOrigin.of(service);
+            plugins.admit(origin);
             var own = Credentials.of(certificates);
             var address = Addresses.select(nodes, request.network());
             try (var server = Handshake.listen(address);
                     var _ = track(server, request, service)) {
                 ring.send(new Offer(
-                        caller.nodeId(), request.id(), Routes.text(address), server.getLocalPort(), own.fingerprint()));
+                        caller.nodeId(),
+                        request.id(),
+                        Routes.text(address),
+                        server.getLocalPort(),
+                        own.fingerprint(),
+                        origin.builtIn() ? "" : origin.toString()));
                 offered = true;
                 try (var tcp = Handshake.accept(server, request.id());
                         var _ = track(tcp, request, service)) {
                     release(server);
-                    service.serve(new Connection(
-                            caller.name(), tcp, Handshake.answer(tcp, request, own), timer, Optional.empty()));
+                    var connection = new Connection(
+                            caller.name(), tcp, Handshake.answer(tcp, request, own), timer, Optional.empty());
+                    if (origin.builtIn()) {
+                        service.serve(connection);
+                    } else {
+                        plugins.serve(service, request, connection, tcp);
+                    }
                 }
             }
         } catch (IOException | GeneralSecurityException e) {

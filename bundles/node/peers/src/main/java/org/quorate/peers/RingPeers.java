@@ -1,6 +1,7 @@
 package org.quorate.peers;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -32,6 +33,7 @@ import org.quorate.inventory.NodeDirectory;
 import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.peer.Peers;
+import org.quorate.peers.Message.Abandoned;
 import org.quorate.peers.Message.Offer;
 import org.quorate.peers.Message.Refusal;
 import org.quorate.peers.Message.Request;
@@ -156,7 +158,7 @@ public final class RingPeers extends GroupClient implements Peers {
         return new Routes(target.name(), target.address(), links);
     }
 
-    private Connection open(Request request, Credentials own, Routes routes, Duration timeout, boolean isFallback)
+    private PeerConnection open(Request request, Credentials own, Routes routes, Duration timeout, boolean isFallback)
             throws IOException, InterruptedException, UnusableAddressException {
         var offer = ask(request);
         var address = InetAddress.ofLiteral(offer.address());
@@ -164,11 +166,22 @@ public final class RingPeers extends GroupClient implements Peers {
         try {
             tcp.connect(new InetSocketAddress(address, offer.port()), (int) timeout.toMillis());
             var top = Handshake.call(tcp, request, offer, own);
-            return new Connection(routes.node(), tcp, top, timer, routes.notice(address, isFallback));
+            var connection = new Connection(routes.node(), tcp, top, timer, routes.notice(address, isFallback));
+            return offer.plugin().isEmpty()
+                    ? connection
+                    : new PluginConnection(connection, offer.plugin(), () -> abandon(request));
         } catch (IOException | GeneralSecurityException e) {
             tcp.close();
             throw new UnusableAddressException(" at " + offer.address() + ", TCP port " + offer.port() + ": "
                     + e.getMessage() + "; check the network and the firewall");
+        }
+    }
+
+    private void abandon(Request request) {
+        try {
+            trySend(Duration.ZERO, new Abandoned(request.recipient(), request.id()).encode());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // encoding writes to memory
         }
     }
 
@@ -212,6 +225,8 @@ public final class RingPeers extends GroupClient implements Peers {
                         .filter(node -> node.nodeId() == sender)
                         .forEach(caller -> responder.requested(request, caller));
             }
+        } else if (message instanceof Abandoned) {
+            responder.abandoned(message.id());
         } else {
             calls.replied(sender, message.id(), message);
         }

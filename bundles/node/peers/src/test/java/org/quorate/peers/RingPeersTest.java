@@ -111,8 +111,9 @@ class RingPeersTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void refusesAListenerWithAnotherCertificate(boolean encrypted) {
-        ring = message ->
-                message instanceof Offer o ? new Offer(o.recipient(), o.id(), o.address(), o.port(), "00") : message;
+        ring = message -> message instanceof Offer o
+                ? new Offer(o.recipient(), o.id(), o.address(), o.port(), "00", "")
+                : message;
         assertThatThrownBy(() -> nodes.get(0).connect("n2", "echo", encrypted, Optional.empty()))
                 .hasMessageContaining("cannot connect to node n2 at 127.91.240.2")
                 .hasMessageContaining("certificate");
@@ -180,7 +181,7 @@ class RingPeersTest {
     /** Redirects the offers at these addresses to a closed port. */
     private void refuseConnectionsTo(String... addresses) {
         ring = message -> message instanceof Offer o && List.of(addresses).contains(o.address())
-                ? new Offer(o.recipient(), o.id(), o.address(), 1, o.fingerprint())
+                ? new Offer(o.recipient(), o.id(), o.address(), 1, o.fingerprint(), "")
                 : message;
     }
 
@@ -203,6 +204,13 @@ class RingPeersTest {
         } finally {
             done.countDown();
         }
+    }
+
+    @Test
+    void anOfferOfTheLastReleaseNamesNoPlugin() throws IOException {
+        var offer = new Offer(1, "id", "127.0.0.1", 60_000, "00", "");
+        var bytes = offer.encode();
+        assertThat(Message.decode(bytes.limit(bytes.limit() - Short.BYTES))).contains(offer);
     }
 
     @Test
