@@ -81,12 +81,14 @@ final class ApiClient implements AutoCloseable {
         return client.send(request.build(), BodyHandlers.ofString());
     }
 
-    /** What the server has beside the API; nobody needs to be known for it. */
-    HttpResponse<String> file(String method, String path) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(server + path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .build();
-        return client.send(request, BodyHandlers.ofString());
+    /** Requests any path of the server, with only these headers. */
+    HttpResponse<String> file(String method, String path, String... headers) throws IOException, InterruptedException {
+        var request =
+                HttpRequest.newBuilder(URI.create(server + path)).method(method, HttpRequest.BodyPublishers.noBody());
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return client.send(request.build(), BodyHandlers.ofString());
     }
 
     /** Sends an anonymous GET with another {@code Host} header, which Java's HTTP client does not permit. */

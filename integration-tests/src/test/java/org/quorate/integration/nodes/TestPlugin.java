@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public final class TestPlugin {
     /** The class path entries that bnd needs: the contracts and the annotations. */
     private static final Pattern CONTRACTS = Pattern.compile(
-            "/contract/|org\\.quorate\\.(api|spi)-|org\\.osgi\\.(annotation|service)|felix\\.(framework|log|gogo\\.runtime)|jakarta\\.ws\\.rs");
+            "/contract/|org\\.quorate\\.(api|spi)-|org\\.osgi\\.(annotation|service)|felix\\.(framework|log|http|gogo\\.runtime)|jakarta\\.ws\\.rs");
 
     private final Map<String, String> headers = new HashMap<>();
     private final List<Class<?>> classes = new ArrayList<>();

@@ -27,7 +27,10 @@ import org.osgi.service.component.annotations.Component;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 
-/** Hides a plugin's resource or application from the whiteboard if it would replace a built-in route, and reports it as a fault. */
+/**
+ * Hides a plugin's service from the whiteboards if it would replace a built-in route or run before the login check, and reports it as a
+ * fault.
+ */
 @Component(
         immediate = true,
         service = {RouteProtection.class, FindHook.class, EventListenerHook.class})
@@ -68,22 +71,34 @@ public final class RouteProtection implements FindHook, EventListenerHook {
     private boolean isRefused(ServiceReference<?> service) {
         var bundle = service.getBundle();
         boolean relevant = service.getProperty(JAKARTA_RS_RESOURCE) != null
-                || service.getProperty(JAKARTA_RS_APPLICATION_BASE) != null;
+                || service.getProperty(JAKARTA_RS_APPLICATION_BASE) != null
+                || precedesLogin(service);
         if (!relevant
                 || bundle == null
+                || bundle.getBundleId() == Constants.SYSTEM_BUNDLE_ID
                 || bundle.equals(self)
                 || String.valueOf(bundle.getSymbolicName()).startsWith("org.eclipse.osgitech.")) {
             return false;
         }
-        var conflict = conflict(service, bundle);
+        var conflict = precedesLogin(service)
+                ? Optional.of(
+                        "a Preprocessor could run before the login check and is not used; lower its service.ranking")
+                : conflict(service, bundle).map(text -> text + " and is not served; give it another path");
         conflict.ifPresent(problem -> PluginFaults.report(
                 new PluginOrigin(
                         String.valueOf(bundle.getSymbolicName()),
                         bundle.getVersion().toString(),
                         false),
-                problem + " and is not served; give it another path",
+                problem,
                 null));
         return conflict.isPresent();
+    }
+
+    private static boolean precedesLogin(ServiceReference<?> service) {
+        return service.getProperty(Constants.SERVICE_RANKING) instanceof Integer ranking
+                && ranking == Integer.MAX_VALUE
+                && Stream.of((String[]) service.getProperty(Constants.OBJECTCLASS))
+                        .anyMatch(type -> type.endsWith(".whiteboard.Preprocessor"));
     }
 
     private Optional<String> conflict(ServiceReference<?> service, Bundle bundle) {

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.glassfish.jersey.uri.PathPattern;
+import org.glassfish.jersey.uri.UriTemplate;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -18,6 +20,7 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.operations.RouteDispatcher;
 import org.quorate.operations.declaration.Declaration;
+import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.reply.ReplySchema;
 import org.quorate.rest.response.UnwrappedBody;
 
@@ -73,6 +76,20 @@ public final class ApiDocument {
         return method.getReturnType() == UnwrappedBody.class
                 ? ReplySchema.DOCUMENT
                 : ReplySchema.success(method.getGenericReturnType());
+    }
+
+    /** Returns whether the default application has a route for a path below {@code /api2/json}. */
+    boolean hasRoute(String method, String path) {
+        var segments = PathTemplate.split(path);
+        var normal = "/" + String.join("/", segments);
+        var verb = method.equals("HEAD") ? "GET" : method;
+        return routes.find(verb, segments).isPresent()
+                || routes.absence(verb, segments).isPresent()
+                || resources.stream()
+                        .anyMatch(resource -> resource.path.endsWith("}")
+                                ? new PathPattern(resource.path).match(normal)
+                                        != null // the last variable may span segments
+                                : new UriTemplate(resource.path).getPattern().match(normal) != null);
     }
 
     /** Returns the current document. */

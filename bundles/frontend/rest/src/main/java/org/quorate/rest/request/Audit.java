@@ -17,7 +17,7 @@ import org.quorate.spi.operation.ReadOnly;
 record Audit(AuditLog audit, boolean each, boolean readOnly) implements ContainerResponseFilter {
     private static final String ELSEWHERE = Audit.class.getName();
 
-    private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+    static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
     /** The name of the REST API in the cluster log. */
     static final String PROGRAM = "rest";
@@ -33,11 +33,15 @@ record Audit(AuditLog audit, boolean each, boolean readOnly) implements Containe
                 || !(request.getSecurityContext().getUserPrincipal() instanceof Caller caller)) {
             return;
         }
-        var what = request.getMethod() + " " + request.getUriInfo().getPath();
-        if (each || !(readOnly || READS.contains(request.getMethod()))) {
-            audit.completed(PROGRAM, caller.getName(), what, Integer.toString(response.getStatus()));
+        record(caller, request.getMethod(), request.getUriInfo().getPath(), response.getStatus());
+    }
+
+    void record(Caller caller, String method, String path, int status) {
+        var what = method + " " + path;
+        if (each || !(readOnly || READS.contains(method))) {
+            audit.completed(PROGRAM, caller.getName(), what, Integer.toString(status));
         } else {
-            audit.read(PROGRAM, caller.getName(), what + ": " + response.getStatus());
+            audit.read(PROGRAM, caller.getName(), what + ": " + status);
         }
     }
 }

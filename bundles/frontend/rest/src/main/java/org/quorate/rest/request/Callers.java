@@ -1,13 +1,18 @@
 package org.quorate.rest.request;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -61,22 +66,61 @@ public final class Callers {
 
     /** Whoever it is; a request that changes something needs more than the cookie, which browsers send for any page. */
     Caller identify(ContainerRequestContext request) {
+        return identify(
+                request::getHeaderString,
+                () -> RequestLimits.cookies(request),
+                Origin.of(request),
+                request.getMethod(),
+                !request.getMethod().equals("GET"));
+    }
+
+    /** Identifies the caller of a plugin's servlet. Its pages cannot send the CSRF token, so the browser's statement of the origin suffices. */
+    Caller identify(HttpServletRequest request) {
+        var cookies = new HashMap<String, Cookie>();
+        Stream.ofNullable(request.getCookies())
+                .flatMap(Stream::of)
+                .forEach(cookie -> cookies.putIfAbsent(
+                        cookie.getName(),
+                        new Cookie.Builder(cookie.getName())
+                                .value(cookie.getValue())
+                                .build()));
+        return identify(
+                request::getHeader, () -> cookies, request.getRemoteAddr(), request.getMethod(), mayBeForged(request));
+    }
+
+    /** Also distrusts a GET from another origin, because it can open a WebSocket, and a third party's servlet may act on it. */
+    private static boolean mayBeForged(HttpServletRequest request) {
+        var site = request.getHeader("Sec-Fetch-Site");
+        var origin = request.getHeader("Origin");
+        if (site != null) {
+            return !site.equals("same-origin") && !site.equals("none");
+        }
+        return origin != null
+                ? !origin.equalsIgnoreCase("https://" + request.getHeader("Host"))
+                : !Audit.READS.contains(request.getMethod());
+    }
+
+    private Caller identify(
+            Function<String, @Nullable String> headers,
+            Supplier<Map<String, Cookie>> cookies,
+            String from,
+            String method,
+            boolean needsCsrfToken) {
         try {
-            var header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
+            var header = headers.apply(HttpHeaders.AUTHORIZATION);
             if (header != null && header.startsWith(TOKEN)) {
-                return ofToken(header.substring(TOKEN.length()), Origin.of(request));
+                return ofToken(header.substring(TOKEN.length()), from);
             }
             if (header != null && header.startsWith(LocalCredentials.PREFIX)) {
-                return local.verify(header, !request.getMethod().equals("GET"));
+                return local.verify(header, !method.equals("GET"));
             }
-            var cookie = cookie(RequestLimits.cookies(request));
+            var cookie = cookie(cookies.get());
             if (cookie == null) {
                 throw new ApiException(UNKNOWN, "no ticket");
             }
             var ticket = ticket(cookie.getValue());
             var caller = access.ofTicket(ticket);
-            if (!request.getMethod().equals("GET")
-                    && !access.isCsrfToken(ticket, Objects.requireNonNullElse(request.getHeaderString(CSRF), ""))) {
+            if (needsCsrfToken && !access.isCsrfToken(ticket, Objects.requireNonNullElse(headers.apply(CSRF), ""))) {
                 throw new ApiException(UNKNOWN, "permission denied - invalid csrf token");
             }
             return caller;

@@ -2,6 +2,7 @@ package org.quorate.rest.request;
 
 import static org.quorate.rest.request.UnguardedRefusal.GUARDED;
 
+import jakarta.servlet.Filter;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
@@ -11,19 +12,26 @@ import java.net.URLClassLoader;
 import java.util.Hashtable;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.service.jakartars.whiteboard.JakartarsWhiteboardConstants;
+import org.osgi.service.servlet.whiteboard.Preprocessor;
 
 /**
- * Refuses all requests of an application that was built without {@link Guards}. The whiteboard would serve its resources without
- * authentication, for example while the access bundle is updated.
+ * Refuses all requests of an application that was built without {@link Guards} or {@link ApplicationGuards}. The whiteboard would
+ * serve its resources without authentication, for example while the access bundle is updated.
  *
  * <p>The filter is never removed or replaced: the resources of plugins outlive this bundle, and the whiteboard omits a filter that is
  * unregistered while it builds an application. It is therefore registered for the bundle of the Jakarta REST API, and has a class
- * loader of its own.
+ * loader of its own. The {@link Checkpoint} does the same for servlets.
  */
 public final class GuardRequirement {
+    private static final String CHECKPOINT = "quorate.rest.checkpoint";
+
     /** Marks the requests of an application that has its guards. */
     @PreMatching
     static final class Marker implements ContainerRequestFilter {
@@ -44,21 +52,46 @@ public final class GuardRequirement {
             if (owner.getAllServiceReferences(null, "(" + GUARDED + "=true)") == null) {
                 owner.registerService(
                         ContainerRequestFilter.class,
-                        createFilter(),
-                        new Hashtable<>(
-                                Map.of(JakartarsWhiteboardConstants.JAKARTA_RS_EXTENSION, true, GUARDED, true)));
+                        create(ContainerRequestFilter.class, UnguardedRefusal.class),
+                        new Hashtable<>(Map.of(
+                                JakartarsWhiteboardConstants.JAKARTA_RS_EXTENSION,
+                                true,
+                                JakartarsWhiteboardConstants.JAKARTA_RS_APPLICATION_SELECT,
+                                "(|(service.id=*)(!(service.id=*)))",
+                                GUARDED,
+                                true)));
             }
         } catch (InvalidSyntaxException | IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
+    /** Returns the {@link Checkpoint}. The first call registers it for the system bundle, which no update or restart of a bundle stops. */
+    @SuppressWarnings("unchecked") // the class of the service has another loader
+    static Consumer<Optional<Filter>> checkpoint(BundleContext context)
+            throws InvalidSyntaxException, IOException, ReflectiveOperationException {
+        var found = context.getServiceReferences(Preprocessor.class, "(" + CHECKPOINT + "=true)");
+        if (!found.isEmpty()) {
+            return (Consumer<Optional<Filter>>)
+                    context.getService(found.iterator().next());
+        }
+        var checkpoint = create(Preprocessor.class, Checkpoint.class);
+        context.getBundle(Constants.SYSTEM_BUNDLE_ID)
+                .getBundleContext()
+                .registerService(
+                        Preprocessor.class,
+                        checkpoint,
+                        new Hashtable<>(Map.of(Constants.SERVICE_RANKING, Integer.MAX_VALUE, CHECKPOINT, true)));
+        return (Consumer<Optional<Filter>>) checkpoint;
+    }
+
     /** Uses the JDK's class loader, because a subclass would keep this revision of the bundle in memory. */
-    private static ContainerRequestFilter createFilter() throws IOException, ReflectiveOperationException {
+    private static <T> T create(Class<T> service, Class<? extends T> type)
+            throws IOException, ReflectiveOperationException {
         var root = FrameworkUtil.getBundle(GuardRequirement.class).getEntry("/");
-        try (var loader = new URLClassLoader(new URL[] {root}, ContainerRequestFilter.class.getClassLoader())) {
-            return loader.loadClass(UnguardedRefusal.class.getName())
-                    .asSubclass(ContainerRequestFilter.class)
+        try (var loader = new URLClassLoader(new URL[] {root}, service.getClassLoader())) {
+            return loader.loadClass(type.getName())
+                    .asSubclass(service)
                     .getConstructor()
                     .newInstance();
         }

@@ -84,6 +84,10 @@ public final class Guards implements DynamicFeature, Feature {
         this.invocations = new GuardedInvocations(Duration.ofSeconds(Math.max(1, config.plugin_timeout_seconds())));
     }
 
+    Audit audit() {
+        return audit;
+    }
+
     /** The server begins anew whenever a resource has come or gone. */
     @Override
     public boolean configure(FeatureContext context) {

@@ -12,10 +12,11 @@ public final class UnguardedRefusal implements ContainerRequestFilter {
     /** The name of the property that marks a guarded request, and this service. */
     static final String GUARDED = "quorate.rest.guarded";
 
+    static final String MESSAGE =
+            "requests cannot be authenticated now; if this lasts, run bundle:diag in the node's shell";
+
     /** Plain text tells {@code pvesh} that the request can be repeated. */
-    private static final StreamingOutput REFUSAL = out ->
-            out.write("requests cannot be authenticated now; if this lasts, run bundle:diag in the node's shell\n"
-                    .getBytes(StandardCharsets.UTF_8));
+    private static final StreamingOutput REFUSAL = out -> out.write((MESSAGE + "\n").getBytes(StandardCharsets.UTF_8));
 
     @Override
     public void filter(ContainerRequestContext request) {

@@ -35,6 +35,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.rest.plugin.RouteProtection;
 import org.quorate.rest.request.GuardRequirement;
 import org.quorate.rest.request.RequestLimits;
+import org.quorate.rest.request.ServletGuard;
 import org.quorate.support.Sha256;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -48,7 +49,10 @@ import org.quorate.tree.TreeWatch;
 @Component(
         immediate = true,
         service = HttpsSettings.class,
-        reference = @Reference(name = "routeProtection", service = RouteProtection.class))
+        reference = {
+            @Reference(name = "routeProtection", service = RouteProtection.class),
+            @Reference(name = "servletGuard", service = ServletGuard.class)
+        })
 public final class HttpsSettings {
     /** Of the API, below the server's root. */
     static final String PATH = "api2/json";
@@ -287,6 +291,9 @@ public final class HttpsSettings {
         // Other nodes and pvesh connect by address and pin the fingerprint; a custom certificate rarely lists that
         // address.
         server.put("org.apache.felix.https.ssl.sni.hostCheck", false);
+        // Jetty's WebSocket containers would take requests before the ServletGuard sees them.
+        server.put("org.apache.felix.jakarta.websocket.enable", false);
+        server.put("org.apache.felix.jetty.websocket.enable", false);
         if (colon > 0) {
             server.put("org.apache.felix.http.host", text.substring(0, colon));
         }
