@@ -43,12 +43,13 @@ public final class GuardRequirement {
 
     private GuardRequirement() {}
 
-    /** Registers the filter, unless an earlier start has. Call it before the server is configured. */
-    public static void install() {
+    /** Registers the filter and the checkpoint, unless an earlier start has. Call it before the server is configured. */
+    public static void install(BundleContext context) {
         var owner = Objects.requireNonNull(
                 FrameworkUtil.getBundle(ContainerRequestFilter.class).getBundleContext(),
                 "the bundle jakarta.ws.rs-api is not active");
         try {
+            checkpoint(context);
             if (owner.getAllServiceReferences(null, "(" + GUARDED + "=true)") == null) {
                 owner.registerService(
                         ContainerRequestFilter.class,
@@ -68,7 +69,7 @@ public final class GuardRequirement {
 
     /** Returns the {@link Checkpoint}. The first call registers it for the system bundle, which no update or restart of a bundle stops. */
     @SuppressWarnings("unchecked") // the class of the service has another loader
-    static Consumer<Optional<Filter>> checkpoint(BundleContext context)
+    static synchronized Consumer<Optional<Filter>> checkpoint(BundleContext context)
             throws InvalidSyntaxException, IOException, ReflectiveOperationException {
         var found = context.getServiceReferences(Preprocessor.class, "(" + CHECKPOINT + "=true)");
         if (!found.isEmpty()) {

@@ -42,7 +42,10 @@ import org.quorate.rest.response.ApiException;
  * Requires a login for everything on the HTTP server except the console's files and the default REST application, which has {@link Guards}.
  * Its references are optional, so that the console's files are served while the node cannot authenticate.
  */
-@Component(immediate = true, service = ServletGuard.class, configurationPid = ServletGuard.PID)
+@Component(
+        immediate = true,
+        service = {},
+        configurationPid = ServletGuard.PID)
 @Designate(ocd = ServletGuard.Config.class)
 public final class ServletGuard implements Filter {
     static final String PID = "org.quorate.rest.plugins";

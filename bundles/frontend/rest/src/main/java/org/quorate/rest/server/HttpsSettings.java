@@ -35,7 +35,6 @@ import org.quorate.node.NodeHome;
 import org.quorate.rest.plugin.RouteProtection;
 import org.quorate.rest.request.GuardRequirement;
 import org.quorate.rest.request.RequestLimits;
-import org.quorate.rest.request.ServletGuard;
 import org.quorate.support.Sha256;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -49,10 +48,7 @@ import org.quorate.tree.TreeWatch;
 @Component(
         immediate = true,
         service = HttpsSettings.class,
-        reference = {
-            @Reference(name = "routeProtection", service = RouteProtection.class),
-            @Reference(name = "servletGuard", service = ServletGuard.class)
-        })
+        reference = @Reference(name = "routeProtection", service = RouteProtection.class))
 public final class HttpsSettings {
     /** Of the API, below the server's root. */
     static final String PATH = "api2/json";
@@ -136,7 +132,7 @@ public final class HttpsSettings {
         TOO_LOUD.forEach(logger -> logger.setLevel(Level.SEVERE));
         this.watch = Optional.ofNullable(listen).map(_ -> tree.watch("nodes", nextUpdate::request));
         if (listen != null) {
-            GuardRequirement.install();
+            GuardRequirement.install(context);
             System.setProperty(AS_WRITTEN, "true");
             timer.execute(this::update);
             nextUpdate.request(); // in case the first attempt throws

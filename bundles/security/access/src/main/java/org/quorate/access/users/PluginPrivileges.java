@@ -30,6 +30,7 @@ public final class PluginPrivileges implements SynchronousBundleListener {
     private final BundleContext context;
     private volatile Set<String> declared = Set.of();
     private @Nullable ServiceRegistration<FileCheck> check;
+    private boolean closed;
 
     /** Reads the manifests, now and after each change. */
     @Activate
@@ -42,6 +43,7 @@ public final class PluginPrivileges implements SynchronousBundleListener {
 
     @Deactivate
     synchronized void close() {
+        closed = true;
         context.removeBundleListener(this);
         if (check != null) {
             check.unregister();
@@ -63,6 +65,9 @@ public final class PluginPrivileges implements SynchronousBundleListener {
 
     /** A new registration causes the files to be checked again. */
     private synchronized void refresh() {
+        if (closed) {
+            return;
+        }
         var current = Stream.of(context.getBundles())
                 .flatMap(PluginPrivileges::names)
                 .filter(name -> name.matches(NAME))
