@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -135,6 +136,19 @@ class BundleSettingsTest {
                 .isEmpty();
         assertThat(refused("{'pdu~a': {'verbose': 3}}")).hasSize(1);
         assertThat(BundleSettings.read(directory, home(), true).warnings()).hasSize(1);
+    }
+
+    @Test
+    void theBundlesInAProductArchiveAreKnown() throws Exception {
+        jar("build/core.jar", "OSGI-INF/metatype/c.xml", METATYPE.formatted("pid='pdu'"));
+        jar("home/deploy/pdu.zip", "feature.json", "{}");
+        try (var zip = FileSystems.newFileSystem(home().deploy().resolve("pdu.zip"))) {
+            Files.copy(
+                    directory.resolve("build/core.jar"),
+                    Files.createDirectory(zip.getPath("bundles")).resolve("core-1.jar"));
+        }
+        assertThat(read("{'pdu': {'verbose': true}}").warnings()).isEmpty();
+        assertThat(refused("{'pdu': {'verbose': 3}}")).hasSize(1);
     }
 
     @Test

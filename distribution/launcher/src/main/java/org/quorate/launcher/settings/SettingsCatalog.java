@@ -1,5 +1,6 @@
 package org.quorate.launcher.settings;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,11 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.jar.JarInputStream;
+import java.util.jar.Manifest;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.LimitedInput;
 
 /** The PIDs and keys that bundles declare, read from their JAR files. */
 public final class SettingsCatalog {
@@ -44,10 +49,10 @@ public final class SettingsCatalog {
                                 new KeyType("Integer", false, BigDecimal.ONE, BigDecimal.valueOf(999), List.of())));
     }
 
-    /** Adds the bundles in and below a directory whose file names have the prefix. */
+    /** Adds the bundles and product archives in and below a directory whose file names have the prefix. */
     public void addBundles(Path directory, String prefix) {
         try (var files = Files.walk(directory, MAX_DEPTH)) {
-            files.filter(file -> file.toString().endsWith(".jar")
+            files.filter(file -> file.toString().matches("(?s).*\\.(jar|zip)")
                             && file.getFileName().toString().startsWith(prefix))
                     .filter(Files::isRegularFile)
                     .forEach(this::addBundle);
@@ -58,21 +63,43 @@ public final class SettingsCatalog {
 
     private void addBundle(Path file) {
         try (var jar = new JarFile(file.toFile(), false)) {
-            var manifest = jar.getManifest();
-            String name = manifest == null ? null : manifest.getMainAttributes().getValue("Bundle-SymbolicName");
-            if (name != null && !name.startsWith("org.quorate.")) {
-                namespaces.add(name.split(";", 2)[0].strip());
-            }
+            addNamespace(jar.getManifest());
             for (var entry : Collections.list(jar.entries())) {
-                if (entry.getName().startsWith("OSGI-INF/") && entry.getName().endsWith(".xml")) {
+                if (isDescription(entry)) {
                     try (var in = jar.getInputStream(entry)) {
                         read(in);
                     }
+                } else if (entry.getName().startsWith("bundles/")
+                        && entry.getName().endsWith(".jar")) {
+                    addProductBundle(jar.getInputStream(entry));
                 }
             }
-        } catch (IOException | XMLStreamException | NumberFormatException _) {
+        } catch (IOException | XMLStreamException | IllegalArgumentException _) {
             // the plugin manager reports a damaged bundle
         }
+    }
+
+    private void addProductBundle(InputStream content) throws IOException, XMLStreamException {
+        try (var bundle = new JarInputStream(content, false)) {
+            addNamespace(bundle.getManifest());
+            for (var entry = bundle.getNextJarEntry(); entry != null; entry = bundle.getNextJarEntry()) {
+                if (isDescription(entry)) {
+                    read(new ByteArrayInputStream(
+                            bundle.readNBytes(LimitedInput.MAX_BYTES))); // the parser closes its input
+                }
+            }
+        }
+    }
+
+    private void addNamespace(@Nullable Manifest manifest) {
+        String name = manifest == null ? null : manifest.getMainAttributes().getValue("Bundle-SymbolicName");
+        if (name != null && !name.startsWith("org.quorate.")) {
+            namespaces.add(name.split(";", 2)[0].strip());
+        }
+    }
+
+    private static boolean isDescription(JarEntry entry) {
+        return entry.getName().startsWith("OSGI-INF/") && entry.getName().endsWith(".xml");
     }
 
     /** Reads a Metatype document or a component description. */
