@@ -20,8 +20,8 @@ import org.quorate.settings.replicated.SettingTypes.Described;
 /** The declarations of the installed plugins. During an upgrade or a rollback, those of the version that started last apply. Not thread safe. */
 final class PluginCatalog {
     /** The PIDs of the third-party bundles in the distribution. */
-    private static final Pattern FRAMEWORK =
-            Pattern.compile("org\\.osgi\\..*|org\\.apache\\.felix\\.(http|fileinstall|scr|cm|log)(\\..*)?");
+    private static final Pattern FRAMEWORK = Pattern.compile(
+            "Jakartars\\w*RuntimeComponent|org\\.osgi\\..*|org\\.apache\\.felix\\.(http|fileinstall|scr|cm|log)(\\..*)?");
 
     private final LinkedHashMap<Bundle, PluginDeclarations> bundles = new LinkedHashMap<>();
 
@@ -108,7 +108,7 @@ final class PluginCatalog {
 
     private static Stream<Layer> layer(
             Layer.Source source, PluginDeclarations bundle, String pid, Map<String, Map<String, Object>> byPid) {
-        return Stream.ofNullable(byPid.get(pid))
+        return Optional.ofNullable(byPid.get(pid)).stream()
                 .map(values -> new Layer(source, "defaults of " + bundle.name() + " for " + pid, values));
     }
 

@@ -87,7 +87,7 @@ record SettingType(
             boolean whole = value instanceof Double number
                     && number == Math.rint(number)
                     && Number.class.isAssignableFrom(type);
-            return parse(whole ? String.format(Locale.ROOT, "%.0f", value) : value.toString());
+            return parse(whole ? String.format(Locale.ROOT, "%.0f", (Double) value) : value.toString());
         }
         if (!list()) {
             throw new BadSettingsException(key + ": found a list, must be " + expected());
