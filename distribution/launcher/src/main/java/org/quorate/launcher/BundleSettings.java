@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.input.ConfiguratorJson;
 import org.quorate.input.IoErrors;
 import org.quorate.input.JsonLimits;
 import org.quorate.input.LimitedInput;
@@ -100,7 +101,7 @@ record BundleSettings(HomeDirectories home, Optional<String> json, List<Settings
             Files.deleteIfExists(copy);
             // It can contain passwords.
             Files.createFile(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(copy, json.get());
+            Files.writeString(copy, ConfiguratorJson.escaped(json.get()));
         } catch (IOException e) {
             throw StartException.environment(
                     copy + " cannot be written: " + IoErrors.describe(e) + "; free disk space");

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.felix.cm.json.io.Configurations;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.ConfiguratorJson;
 import org.quorate.input.JsonLimits;
 import org.quorate.input.LimitedInput;
 import org.quorate.support.DurableFiles;
@@ -67,7 +68,8 @@ record LocalSettingsFile(Path file) {
         if (violation.isPresent()) {
             throw new BadSettingsException(file + ": " + violation.get() + "; correct the file");
         }
-        try (var reader = Json.createReader(Configurations.jsonCommentAwareReader(new StringReader(text)))) {
+        try (var reader = Json.createReader(
+                Configurations.jsonCommentAwareReader(new StringReader(ConfiguratorJson.escaped(text))))) {
             return reader.readObject();
         } catch (JsonException | IllegalStateException | NumberFormatException _) {
             throw new BadSettingsException(file + " must be one object in JSON; correct the file");
@@ -116,7 +118,7 @@ record LocalSettingsFile(Path file) {
                 .createWriter(text)) {
             writer.writeObject(document);
         }
-        return text.toString().strip() + "\n";
+        return ConfiguratorJson.escaped(text.toString().strip()) + "\n";
     }
 
     /** The new file is readable only by the node's user, because it can contain passwords. */

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.felix.cm.json.io.Configurations;
 import org.jspecify.annotations.Nullable;
+import org.quorate.input.ConfiguratorJson;
 import org.quorate.input.JsonLimits;
 
 /** The settings in one file: an object in JSON, as those of one PID in {@code etc/quorate.json}. */
@@ -110,7 +111,8 @@ final class SettingsFile {
         if (violation.isPresent()) {
             throw new BadSettingsException(violation.get());
         }
-        try (var reader = Json.createReader(Configurations.jsonCommentAwareReader(new StringReader(text)))) {
+        try (var reader = Json.createReader(
+                Configurations.jsonCommentAwareReader(new StringReader(ConfiguratorJson.escaped(text))))) {
             return reader.readObject();
         } catch (JsonParsingException e) {
             var place = e.getLocation();

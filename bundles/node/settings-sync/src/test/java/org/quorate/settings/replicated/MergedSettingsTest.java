@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +133,7 @@ class MergedSettingsTest {
     @Test
     void anyTextSurvivesStorage() {
         for (var text : List.of("ends with \\", "a\\\" // b", "http://x/*y*/", "${a}\r\n\t=,", " 007 ")) {
-            var stored = new SettingsChange(Map.of(".pin", text, "token", text + "//x"), List.of())
+            var stored = new SettingsChange(new TreeMap<>(Map.of(".pin", text, "token", text + "//x")), List.of())
                     .steps(
                             new SettingsChange.Stored(JsonValue.EMPTY_JSON_OBJECT, JsonValue.EMPTY_JSON_OBJECT),
                             _ -> false)
