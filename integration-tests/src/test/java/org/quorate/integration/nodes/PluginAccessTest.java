@@ -216,10 +216,11 @@ class PluginAccessTest {
         assertThat(get("access/permissions?path=/")).contains("Datastore.Trim");
         shell("role:add Trim --privs Datastore.Trim");
 
+        shell("pvesm:set big --disable 1"); // the driver of an enabled storage cannot be removed
         var saved = Files.move(jar, directory.resolve("san.jar"));
         Await.match("unknown type 'san'", PluginAccessTest::doctor);
         Await.match("'Datastore.Trim' is unknown", PluginAccessTest::doctor);
-        shell("role:set Trim --append --privs VM.Audit; pvesm:set big --nodes n1");
+        shell("role:set Trim --append --privs VM.Audit; pvesm:set big --nodes n1 --disable 0");
 
         Files.move(saved, jar);
         Await.match("\"total\":4096", () -> get("nodes/n1/storage/big/status"));
