@@ -3,13 +3,13 @@
 export const API = '/api2/json/';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
-export type Params = Record<string, string | number | undefined>;
+export type Params = Record<string, string | string[] | number | undefined>;
 
 export interface ApiRequest {
   method: Method;
   /** Relative to `/api2/json/`; build it with {@link route}. */
   path: string;
-  /** An undefined value is not sent. */
+  /** An undefined value is not sent, and an array repeats its parameter. */
   params?: Params;
   /** A file to send as the body. The parameters then go into the query. */
   upload?: Blob;
@@ -46,7 +46,9 @@ export function route(parts: TemplateStringsArray, ...values: (string | number)[
 
 /** Returns the parameters that have a value. */
 export function entriesOf(params: Params = {}): [string, string][] {
-  return Object.entries(params).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]));
+  return Object.entries(params).flatMap(([name, value]) =>
+    [value ?? []].flat().map((one): [string, string] => [name, String(one)]),
+  );
 }
 
 /** Appends parameters to a path. */

@@ -16,7 +16,7 @@ type Placeholder<R> = R extends `${string}{${infer Name}}${infer Rest}` ? Name |
 
 /** A form has every value as text, and may be incomplete. Only the parameters in the path are therefore required. */
 type Arguments<R extends keyof Routes> = Record<Placeholder<R>, string | number> & {
-  [Name in keyof Routes[R]['params']]?: Routes[R]['params'][Name] | string;
+  [Name in keyof Routes[R]['params']]?: Routes[R]['params'][Name] | string | string[];
 };
 
 /** Builds a request whose route and parameter names the compiler checks. */
@@ -26,7 +26,7 @@ export function requestTo<R extends keyof Routes>(route: R, values: Arguments<R>
   const path = template.replace(/\{(.+?)\}/g, (_, name: string) => {
     const value = params[name] ?? '';
     delete params[name];
-    return encodeURIComponent(value);
+    return encodeURIComponent(String(value));
   });
   return { method, path, params };
 }

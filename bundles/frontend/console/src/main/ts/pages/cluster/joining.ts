@@ -52,5 +52,8 @@ export function joinCommand(values: Values): string {
     fingerprint: fingerprint || 'FINGERPRINT',
     token: values.method === 'password' ? undefined : (token ?? 'TOKEN'),
   };
-  return command(['pvecm', 'add', hostname || 'HOST', ...(force ? ['--force'] : [])], { ...options, ...nodeParams(values) });
+  return command(['pvecm', 'add', String(hostname || 'HOST'), ...(force ? ['--force'] : [])], {
+    ...options,
+    ...nodeParams(values),
+  });
 }

@@ -107,7 +107,7 @@ export function CreateGuest({ node }: { node?: string }): VNode {
         const { ostemplate, ...options } = settings(values);
         const words = isVm(values)
           ? ['qm', 'create', values.vmid ?? '']
-          : ['pct', 'create', values.vmid ?? '', ostemplate ?? 'TEMPLATE'];
+          : ['pct', 'create', values.vmid ?? '', String(ostemplate ?? 'TEMPLATE')];
         return `${command(words, options)}  # on ${values.node}`;
       }}
     />

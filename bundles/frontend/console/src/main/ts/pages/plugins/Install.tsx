@@ -46,12 +46,12 @@ function InstallDialog({ close }: { close: () => void }): VNode {
       <Notice tone="warn">A plugin runs with all rights of the node's process. Install only code that you trust.</Notice>
       <div class="field">
         <label for={id} class="required">
-          JAR file
+          JAR file or product archive
         </label>
         <input
           id={id}
           type="file"
-          accept=".jar"
+          accept=".jar,.zip"
           required
           aria-invalid={problem ? true : undefined}
           aria-describedby={`${id}-note`}

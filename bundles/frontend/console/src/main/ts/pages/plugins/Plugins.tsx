@@ -9,6 +9,7 @@ import { Absent, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { Install } from './Install';
+import { PluginSettings } from './PluginSettings';
 import { Rollouts } from './Rollouts';
 import { pluginsOf, toneOfState, type Plugin, type PluginRow } from './status';
 
@@ -79,6 +80,7 @@ export default function Plugins(): VNode {
       {pluginsOf(query.data ?? []).map((plugin) => (
         <PluginSection key={plugin.name} plugin={plugin} />
       ))}
+      <PluginSettings />
       <Rollouts />
     </>
   );

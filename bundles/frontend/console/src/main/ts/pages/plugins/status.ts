@@ -50,7 +50,7 @@ const MAX_JAR_BYTES = 64 * 1024 * 1024;
 /** Returns why a file cannot be a plugin; empty if it may be one. */
 export function problemOfJar(file: { name: string; size: number } | undefined): string {
   if (!file) {
-    return 'Select the JAR file of the plugin.';
+    return 'Select the JAR file of a plugin, or the ZIP file of a product.';
   }
   if (file.size === 0) {
     return `${file.name} is empty.`;
