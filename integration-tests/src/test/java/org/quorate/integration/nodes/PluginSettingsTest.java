@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,51 +32,65 @@ class PluginSettingsTest {
 
     private TestCluster cluster;
 
-    @Test
-    void settingsFollowAPluginThroughInstallationUpgradeRestartAndRemoval() throws Exception {
-        try (var started = TestCluster.start(directory.resolve("cluster"))) {
-            cluster = started;
-            installWithSettings();
-            changeSeveralKeys();
-            replaceAnExposedSecret();
-            findNoSecret();
-            overrideOnOneNode();
-            addAndRemoveAFactoryConfiguration();
-            upgradeAndRollBackWithANodeDown();
-            removeAndInstallAgain();
-            restartWithoutQuorum();
+    @BeforeEach
+    void start() throws Exception {
+        cluster = TestCluster.start(directory.resolve("cluster"));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        if (cluster != null) {
+            cluster.close();
         }
+    }
+
+    @Test
+    void aPluginStartsWithItsSettingsAndItsSecretStaysHidden() throws Exception {
+        installWithSettings();
+        changeSeveralKeys();
+        replaceAnExposedSecret();
+        findNoSecret();
+        restartWithoutQuorum();
+    }
+
+    @Test
+    @Tag("extended")
+    void settingsFollowAPluginThroughUpgradeRollbackAndRemoval() throws Exception {
+        installWithSettings();
+        changeSeveralKeys();
+        replaceAnExposedSecret();
+        overrideOnOneNode();
+        addAndRemoveAFactoryConfiguration();
+        upgradeAndRollBackWithANodeDown();
+        removeAndInstallAgain();
     }
 
     @Test
     @Tag("extended")
     void configuratorDefaultsAndACfgFileAreMergedToo() throws Exception {
-        try (var started = TestCluster.startTwo(directory.resolve("cluster"))) {
-            cluster = started;
-            succeeds(1, "plugin:install " + withConfiguratorDefault("1.0.0", 81));
-            awaitLast(1, "localhost:81[]");
-            succeeds(1, "plugin:settings set array host=san");
-            succeeds(1, "plugin:install " + withConfiguratorDefault("2.0.0", 82));
-            succeeds(1, "bundle:update org.quorate.clusterfs");
-            Await.match(
-                    "host = san",
-                    () -> cluster.shell(1, "plugin:settings show array").output());
-            assertThat(activations(1)).isEqualTo("san:82[]");
+        succeeds(1, "plugin:install " + withConfiguratorDefault("1.0.0", 81));
+        awaitLast(1, "localhost:81[]");
+        succeeds(1, "plugin:settings set array host=san");
+        succeeds(1, "plugin:install " + withConfiguratorDefault("2.0.0", 82));
+        succeeds(1, "bundle:update org.quorate.clusterfs");
+        Await.match(
+                "host = san",
+                () -> cluster.shell(1, "plugin:settings show array").output());
+        assertThat(activations(1)).isEqualTo("san:82[]");
 
-            var local = cluster.home(2).resolve("deploy/array.cfg");
-            for (int port : List.of(1, 22)) {
-                Files.writeString(local, "port=" + port);
-                awaitLast(2, "san:" + port + "[]");
-            }
-            Files.delete(local);
-            awaitLast(2, "san:82[]");
-            succeeds(2, "plugin:settings reset array");
-            awaitLast(2, "localhost:82[]");
-            succeeds(
-                    2,
-                    "plugin:settings set 'array.pool~a'; plugin:settings reset 'array.pool~a'; plugin:settings set 'array.pool~a'");
-            awaitLast(2, "pool");
+        var local = cluster.home(2).resolve("deploy/array.cfg");
+        for (int port : List.of(1, 22)) {
+            Files.writeString(local, "port=" + port);
+            awaitLast(2, "san:" + port + "[]");
         }
+        Files.delete(local);
+        awaitLast(2, "san:82[]");
+        succeeds(2, "plugin:settings reset array");
+        awaitLast(2, "localhost:82[]");
+        succeeds(
+                2,
+                "plugin:settings set 'array.pool~a'; plugin:settings reset 'array.pool~a'; plugin:settings set 'array.pool~a'");
+        awaitLast(2, "pool");
     }
 
     private Path withConfiguratorDefault(String version, int port) throws Exception {
@@ -199,8 +215,6 @@ class PluginSettingsTest {
         succeeds(1, "plugin:settings set array host=new");
         cluster.restart(3);
         awaitLast(3, "new:443[]" + SECRET);
-        cluster.end(3);
-        cluster.awaitMembers(1, 2);
     }
 
     private void removeAndInstallAgain() throws Exception {
@@ -217,10 +231,11 @@ class PluginSettingsTest {
 
     private void restartWithoutQuorum() throws Exception {
         cluster.end(1);
+        cluster.end(3);
         cluster.end(2);
         cluster.restart(2);
         awaitLast(2, SECRET);
-        assertThat(activations(2)).isEqualTo("new:8443[]" + SECRET);
+        assertThat(activations(2)).isEqualTo("nas:443[1, 2]" + SECRET);
         Await.match(
                 "cannot change the settings of array: no quorum",
                 () -> cluster.shell(2, "plugin:settings set array port=1").output());
