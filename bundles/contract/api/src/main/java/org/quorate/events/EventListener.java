@@ -2,7 +2,7 @@ package org.quorate.events;
 
 import org.osgi.annotation.versioning.ConsumerType;
 
-/** Receives the events that this node records from now on. Register it as an OSGi service. */
+/** Receives the events that this node records from now on. Register it as an OSGi service. {@link EventLog#follow} covers all nodes. */
 @ConsumerType
 @FunctionalInterface
 public interface EventListener {

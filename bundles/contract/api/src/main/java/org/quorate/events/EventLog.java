@@ -1,5 +1,6 @@
 package org.quorate.events;
 
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -25,4 +26,14 @@ public interface EventLog {
      * @throws IllegalArgumentException if the query names an unknown node
      */
     Timeline timeline(EventQuery query) throws InterruptedException;
+
+    /**
+     * Returns a feed of the events of all nodes after a cursor. Does not block.
+     *
+     * @param types types, or their leading words, such as {@code fence}; if empty, all
+     * @throws UnsupportedOperationException only from an implementation that was written for release 0.2.0
+     */
+    default EventFeed follow(EventCursor cursor, Set<String> types) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement follow");
+    }
 }

@@ -8,6 +8,9 @@ package org.quorate.tree;
  * they are. The directory of a guest's configuration is runtime state too, but its content is not, so this class does not cover it.
  */
 public final class RuntimeState {
+    /** The directory for the runtime state of plugins, such as a queue or an event cursor. Name the entry after the plugin. */
+    public static final String PLUGINS = "priv/plugin-state";
+
     private static final String HA = "ha/";
 
     private RuntimeState() {}
@@ -18,6 +21,7 @@ public final class RuntimeState {
         return path.startsWith("priv/lock/")
                 || path.equals("priv/leader")
                 || path.startsWith("priv/leader/")
+                || (path + "/").startsWith(PLUGINS + "/")
                 || name.startsWith(".put-")
                 || (path.startsWith(HA) && !isHaConfiguration(path.substring(HA.length())))
                 || (path.startsWith("nodes/") && name.startsWith("lrm_status"));

@@ -12,6 +12,8 @@ class RuntimeStateTest {
                         "priv/lock/file-user_cfg",
                         "priv/leader",
                         "priv/leader/7",
+                        "priv/plugin-state",
+                        "priv/plugin-state/acme.json",
                         "ha/claims",
                         "ha/claims/ocf:a.cfg/n1.boot",
                         "ha/fenced/n2",
@@ -32,6 +34,7 @@ class RuntimeStateTest {
                         "priv",
                         "priv/lock",
                         "priv/leaders",
+                        "priv/plugin-states",
                         "priv/fence/ipmi2.pw",
                         "nodes/n1/qemu-server/100.conf"))
                 .noneMatch(RuntimeState::contains);

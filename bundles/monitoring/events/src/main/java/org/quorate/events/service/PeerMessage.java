@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
@@ -16,6 +17,7 @@ import java.util.zip.InflaterInputStream;
 import org.quorate.events.EventQuery;
 import org.quorate.events.store.EventCodec;
 import org.quorate.events.store.Selection;
+import org.quorate.events.timeline.EventSource;
 
 /**
  * A message in the group of the event logs. A node ignores kinds that it does not know, and bytes after the known fields.
@@ -37,6 +39,9 @@ record PeerMessage(int kind, int target, long request, byte[] body) {
 
     /** A reply whose body is a message for the operator. */
     static final int FAILURE = 5;
+
+    /** Announces to all nodes that the sender has recorded an event since a feed last read its log. */
+    static final int RECORDED = 6;
 
     private static final int HEADER_BYTES = 13;
     private static final int MAX_INFLATED_BYTES = 16 << 20;
@@ -75,8 +80,31 @@ record PeerMessage(int kind, int target, long request, byte[] body) {
         return bytes.toByteArray();
     }
 
+    /** Encodes the request of a feed: a query for release 0.2.0, followed by the logical clock. */
+    static byte[] ofPosition(long clock) throws IOException {
+        var query = of(EventSource.since(clock));
+        return ByteBuffer.allocate(query.length + Long.BYTES)
+                .put(query)
+                .putLong(clock)
+                .array();
+    }
+
+    /** Returns the logical clock in the request of a feed; empty for a plain query. */
+    Optional<Long> position() throws IOException {
+        int end = of(query()).length;
+        return body.length < end + Long.BYTES
+                ? Optional.empty()
+                : Optional.of(ByteBuffer.wrap(body).getLong(end));
+    }
+
     /** Compresses a selection, and omits its oldest events until it fits. */
     static byte[] of(Selection selection, int maxBytes) throws IOException {
+        return of(selection, maxBytes, Selection::newest);
+    }
+
+    /** Compresses a selection, and shortens it until it fits. */
+    static byte[] of(Selection selection, int maxBytes, BiFunction<Selection, Integer, Selection> shorten)
+            throws IOException {
         var lines = EventCodec.encode(selection.events());
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(new DeflaterOutputStream(bytes))) {
@@ -87,7 +115,7 @@ record PeerMessage(int kind, int target, long request, byte[] body) {
         return selection.events().isEmpty()
                         || (bytes.size() + HEADER_BYTES <= maxBytes && lines.length <= MAX_INFLATED_BYTES)
                 ? bytes.toByteArray()
-                : of(selection.newest(selection.events().size() / 2), maxBytes);
+                : of(shorten.apply(selection, selection.events().size() / 2), maxBytes, shorten);
     }
 
     Instant time() throws IOException {

@@ -8,12 +8,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,6 +63,9 @@ public final class Peers extends GroupClient {
     private final ScheduledThreadPoolExecutor sender = Supervised.executor(
             Thread.ofPlatform().name("quorate-events-peers").daemon().factory());
 
+    /** Whether a feed of another node has read this log since the last announcement. Without feeds, nothing is announced. */
+    private final AtomicBoolean followed = new AtomicBoolean();
+
     private interface Io<T> {
         T get() throws IOException;
     }
@@ -90,6 +95,13 @@ public final class Peers extends GroupClient {
         log.setPeers(null);
         sender.shutdownNow();
         super.close();
+    }
+
+    /** Wakes the feeds of the other nodes. Does not block. */
+    void recorded() {
+        if (followed.getAndSet(false)) {
+            send(PeerMessage.RECORDED, 0, 0, () -> new byte[0], _ -> followed.set(true));
+        }
     }
 
     /** Returns the events of another node. */
@@ -131,6 +143,11 @@ public final class Peers extends GroupClient {
         @Override
         public CompletableFuture<Selection> select(EventQuery query) {
             return ask(PeerMessage.SELECT, () -> PeerMessage.of(query), reply -> reply::selection);
+        }
+
+        @Override
+        public CompletableFuture<Selection> after(long clock) {
+            return ask(PeerMessage.SELECT, () -> PeerMessage.ofPosition(clock), reply -> reply::selection);
         }
 
         private <T> CompletableFuture<T> ask(int kind, Io<byte[]> body, Function<PeerMessage, Io<T>> parse) {
@@ -181,10 +198,17 @@ public final class Peers extends GroupClient {
         PeerMessage.decode(bytes).ifPresent(message -> {
             if (message.kind() == PeerMessage.STOPPING) {
                 observer.announced(from.nodeId());
+            } else if (message.kind() == PeerMessage.RECORDED) {
+                log.changes().signal();
             } else if (message.target() == self) {
                 received(from.nodeId(), message);
             }
         });
+    }
+
+    @Override
+    protected void membersChanged(List<Integer> joined, List<Integer> left) {
+        log.changes().signal();
     }
 
     private void received(int from, PeerMessage message) {
@@ -199,21 +223,27 @@ public final class Peers extends GroupClient {
     private void select(int from, PeerMessage request) {
         try {
             int maxBytes = Math.min(MAX_REPLY_BYTES, group().maxMessageBytes());
-            var _ = log.local()
-                    .select(request.query())
-                    .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-                    .whenComplete((events, failure) -> {
-                        if (failure == null) {
-                            reply(PeerMessage.REPLY, from, request, () -> PeerMessage.of(events, maxBytes));
-                        } else {
-                            fail(
-                                    from,
-                                    request,
-                                    failure instanceof TimeoutException
-                                            ? "its disk does not respond"
-                                            : failure.getMessage());
-                        }
-                    });
+            var position = request.position();
+            position.ifPresent(_ -> followed.set(true));
+            var read = position.isPresent()
+                    ? log.local().after(position.get())
+                    : log.local().select(request.query());
+            var _ = read.orTimeout(READ_SECONDS, TimeUnit.SECONDS).whenComplete((events, failure) -> {
+                if (failure == null) {
+                    reply(
+                            PeerMessage.REPLY,
+                            from,
+                            request,
+                            () -> position.isPresent()
+                                    ? PeerMessage.of(events, maxBytes, Selection::oldest)
+                                    : PeerMessage.of(events, maxBytes));
+                } else {
+                    fail(
+                            from,
+                            request,
+                            failure instanceof TimeoutException ? "its disk does not respond" : failure.getMessage());
+                }
+            });
         } catch (IOException | GroupException e) {
             fail(from, request, "it cannot read the request (" + e + ")");
         }

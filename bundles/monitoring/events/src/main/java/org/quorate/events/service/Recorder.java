@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,6 +24,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.Event;
+import org.quorate.events.EventCursor;
+import org.quorate.events.EventFeed;
 import org.quorate.events.EventLog;
 import org.quorate.events.EventQuery;
 import org.quorate.events.EventTypes;
@@ -32,8 +35,10 @@ import org.quorate.events.Timeline;
 import org.quorate.events.observe.Lifecycle;
 import org.quorate.events.store.EventFiles;
 import org.quorate.events.store.EventWriter;
+import org.quorate.events.timeline.Changes;
 import org.quorate.events.timeline.Collector;
 import org.quorate.events.timeline.EventSource;
+import org.quorate.events.timeline.Feed;
 import org.quorate.events.timeline.LocalSource;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
@@ -61,6 +66,7 @@ public final class Recorder implements EventLog {
     private final EventWriter writer;
     private final LocalSource local;
     private final Listeners listeners = new Listeners();
+    private final Changes changes = new Changes();
     private final ScheduledThreadPoolExecutor reader = Supervised.executor(
             Thread.ofPlatform().name("quorate-events-reader").daemon().factory());
     private volatile long view;
@@ -145,6 +151,8 @@ public final class Recorder implements EventLog {
             var event = stamper.stamp(occurrence, Instant.now(), view);
             writer.add(event);
             listeners.publish(event);
+            changes.signal();
+            Optional.ofNullable(peers).ifPresent(Peers::recorded);
             return event;
         }
     }
@@ -163,7 +171,11 @@ public final class Recorder implements EventLog {
     }
 
     @Override
-    public Timeline timeline(EventQuery query) throws InterruptedException {
+    public EventFeed follow(EventCursor cursor, Set<String> types) {
+        return new Feed(this::sources, changes, cursor, types, REPLY_TIMEOUT);
+    }
+
+    private List<EventSource> sources() {
         var others = peers;
         var sources = new ArrayList<EventSource>(List.of(local));
         for (var node : nodes.members().nodes()) {
@@ -175,6 +187,12 @@ public final class Recorder implements EventLog {
                                 : others.source(node.nodeId(), name));
             }
         }
+        return sources;
+    }
+
+    @Override
+    public Timeline timeline(EventQuery query) throws InterruptedException {
+        var sources = sources();
         var names = sources.stream().map(EventSource::node).sorted().toList();
         for (var name : query.nodes()) {
             if (!names.contains(name)) {
@@ -215,6 +233,10 @@ public final class Recorder implements EventLog {
         return listeners;
     }
 
+    Changes changes() {
+        return changes;
+    }
+
     LocalSource local() {
         return local;
     }
@@ -225,5 +247,6 @@ public final class Recorder implements EventLog {
 
     void setPeers(@Nullable Peers peers) {
         this.peers = peers;
+        changes.signal();
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.events.Event;
 import org.quorate.events.EventQuery;
@@ -74,6 +75,33 @@ public final class EventFiles implements EventWriter.Disk {
         return selection;
     }
 
+    /**
+     * Returns the events after a logical clock. The result is truncated if the file that reached back to that clock has been deleted.
+     *
+     * @param unwritten newer events, which may have been written meanwhile
+     */
+    public Selection after(long clock, List<Event> unwritten) throws IOException {
+        var events = new TreeMap<Long, Event>();
+        unwritten.forEach(event -> events.put(event.clock(), event));
+        int damaged = 0;
+        boolean complete = true;
+        for (var file : files().reversed()) {
+            var lines = EventCodec.decode(content(file));
+            lines.events().forEach(event -> events.put(event.clock(), event));
+            damaged += lines.damaged();
+            complete = events.floorKey(clock) != null || number(file) == 1;
+            if (complete) {
+                break;
+            }
+        }
+        return new Selection(
+                List.copyOf(events.tailMap(clock, false).values()), !complete && !events.isEmpty(), damaged);
+    }
+
+    private static int number(Path file) {
+        return Integer.parseInt(file.getFileName().toString().replaceAll("\\D", ""));
+    }
+
     /** Returns the newest event whose type starts with a prefix. Parses only the lines that are candidates. */
     public Optional<Event> last(String prefix) throws IOException {
         for (var file : files().reversed()) {
@@ -131,9 +159,7 @@ public final class EventFiles implements EventWriter.Disk {
         for (var old : files.subList(0, Math.max(0, files.size() - FILES + 1))) {
             Files.deleteIfExists(old);
         }
-        int last = files.isEmpty()
-                ? 0
-                : Integer.parseInt(files.getLast().getFileName().toString().replaceAll("\\D", ""));
+        int last = files.isEmpty() ? 0 : number(files.getLast());
         return directory.resolve(String.format(Locale.ROOT, "events-%08d.jsonl", last + 1));
     }
 

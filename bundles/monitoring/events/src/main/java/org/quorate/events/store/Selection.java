@@ -37,6 +37,11 @@ public record Selection(List<Event> events, boolean truncated, int damaged) {
         return excess > 0 ? new Selection(events.subList(excess, events.size()), true, damaged) : this;
     }
 
+    /** Returns at most the given number of events, without the newest. */
+    public Selection oldest(int limit) {
+        return new Selection(events.subList(0, Math.min(limit, events.size())), truncated, damaged);
+    }
+
     private static boolean matches(Event event, EventQuery query) {
         return !event.time().isBefore(query.since())
                 && !event.time().isAfter(query.until())

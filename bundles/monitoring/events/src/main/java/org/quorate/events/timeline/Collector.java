@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.events.Event;
+import org.quorate.events.EventCursor;
 import org.quorate.events.EventQuery;
 import org.quorate.events.Timeline;
 import org.quorate.events.causes.Causes;
@@ -34,9 +36,8 @@ public final class Collector {
     /** Causes are searched this long before and after the selected events. */
     private static final Duration MARGIN = Duration.ofHours(1);
 
-    private static final Instant LATEST = Instant.parse("9999-01-01T00:00:00Z");
+    static final Instant LATEST = Instant.parse("9999-01-01T00:00:00Z");
 
-    private final EventQuery query;
     private final Duration timeout;
     private final List<Node> nodes;
 
@@ -52,8 +53,7 @@ public final class Collector {
         }
     }
 
-    private Collector(List<? extends EventSource> sources, EventQuery query, Duration timeout) {
-        this.query = query;
+    private Collector(List<? extends EventSource> sources, Duration timeout) {
         this.timeout = timeout;
         this.nodes = sources.stream()
                 .sorted(Comparator.comparing(EventSource::node))
@@ -68,14 +68,50 @@ public final class Collector {
      */
     public static Timeline collect(List<? extends EventSource> sources, EventQuery query, Duration timeout)
             throws InterruptedException {
-        var collector = new Collector(sources, query, timeout);
-        collector.fetch();
-        return collector.merge();
+        var collector = new Collector(sources, timeout);
+        collector.measureClocks();
+        collector.round(
+                node -> node.source.select(shifted(query, node.offset)), (node, events) -> node.selected = events);
+        collector.fetchContext();
+        return collector.merge(query.limit());
     }
 
-    private void fetch() throws InterruptedException {
+    /** Some events, and the position after them. */
+    record Page(Timeline timeline, EventCursor next) {}
+
+    /** Returns the next events of the sources that answer. The others keep their positions. */
+    static Page after(List<EventSource> sources, EventCursor cursor, Set<String> types, Duration timeout)
+            throws InterruptedException {
+        var wanted = new EventQuery(Instant.EPOCH, LATEST, Set.of(), types, EventQuery.MAX_LIMIT);
+        var positions = new HashMap<>(cursor.positions());
+        var collector = new Collector(sources, timeout);
+        collector.measureClocks();
+        collector.round(node -> node.source.after(position(cursor, node)), (node, reply) -> {
+            long position = position(cursor, node);
+            var unread = reply.events().stream()
+                    .filter(event -> event.clock() > position)
+                    .toList();
+            positions.put(
+                    node.source.node(),
+                    unread.isEmpty() ? position : unread.getLast().clock());
+            node.selected = new Selection(
+                    unread.stream().filter(wanted::hasNodeAndType).toList(), reply.truncated(), reply.damaged());
+        });
+        collector.fetchContext();
+        return new Page(collector.merge(Integer.MAX_VALUE), new EventCursor(cursor.start(), positions));
+    }
+
+    private static long position(EventCursor cursor, Node node) {
+        return cursor.positions()
+                .getOrDefault(
+                        node.source.node(), shifted(cursor.start(), node.offset).toEpochMilli() * 1000 - 1);
+    }
+
+    private void measureClocks() throws InterruptedException {
         round(node -> node.source.offset(), (node, offset) -> node.offset = offset);
-        round(node -> node.source.select(shifted(query, node.offset)), (node, events) -> node.selected = events);
+    }
+
+    private void fetchContext() throws InterruptedException {
         var times = nodes.stream()
                 .flatMap(node -> node.selected.events().stream()
                         .map(event -> event.time().minus(node.offset)))
@@ -129,7 +165,7 @@ public final class Collector {
         }
     }
 
-    private Timeline merge() {
+    private Timeline merge(int limit) {
         var logs = new LinkedHashMap<Node, List<Event>>();
         var selected = new HashSet<String>();
         for (var node : nodes) {
@@ -149,9 +185,8 @@ public final class Collector {
         var entries = merged.stream()
                 .filter(entry -> selected.contains(entry.event().id()))
                 .toList();
-        boolean truncated =
-                entries.size() > query.limit() || nodes.stream().anyMatch(node -> node.selected.truncated());
-        entries = entries.subList(Math.max(0, entries.size() - query.limit()), entries.size());
+        boolean truncated = entries.size() > limit || nodes.stream().anyMatch(node -> node.selected.truncated());
+        entries = entries.subList(Math.max(0, entries.size() - limit), entries.size());
         return new Timeline(
                 entries,
                 causesOf(entries, merged),

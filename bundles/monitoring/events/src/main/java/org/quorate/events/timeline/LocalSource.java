@@ -19,6 +19,12 @@ import org.quorate.events.store.Selection;
  */
 public record LocalSource(String node, EventFiles files, Supplier<List<Event>> unwritten, Executor reader)
         implements EventSource {
+    private static final int PAGE_EVENTS = 1000;
+
+    private interface Read {
+        Selection run() throws IOException;
+    }
+
     @Override
     public CompletableFuture<Duration> offset() {
         return CompletableFuture.completedFuture(Duration.ZERO);
@@ -26,11 +32,20 @@ public record LocalSource(String node, EventFiles files, Supplier<List<Event>> u
 
     @Override
     public CompletableFuture<Selection> select(EventQuery query) {
+        return submit(() -> files.read(query, unwritten.get()));
+    }
+
+    @Override
+    public CompletableFuture<Selection> after(long clock) {
+        return submit(() -> files.after(clock, unwritten.get()).oldest(PAGE_EVENTS));
+    }
+
+    private CompletableFuture<Selection> submit(Read read) {
         var result = new CompletableFuture<Selection>();
         reader.execute(() -> {
             try {
                 if (!result.isDone()) { // otherwise the caller has timed out
-                    result.complete(files.read(query, unwritten.get()));
+                    result.complete(read.run());
                 }
             } catch (IOException e) {
                 result.completeExceptionally(new IOException("cannot read " + files.directory() + " (" + e + ")", e));

@@ -71,4 +71,13 @@ class PeerMessageTest {
         assertThat(second.id()).isNotEqualTo(first.id());
         assertThat(second.what().message()).hasSize(Stamper.MAX_TEXT_CHARS).endsWith("...");
     }
+
+    @Test
+    void theRequestOfAFeedIsAlsoAQueryForOlderNodes() throws IOException {
+        var request = new PeerMessage(PeerMessage.SELECT, 1, 1, PeerMessage.ofPosition(5_000_001));
+        assertThat(request.position()).contains(5_000_001L);
+        assertThat(request.query().since()).isEqualTo(Instant.ofEpochSecond(5));
+        assertThat(new PeerMessage(PeerMessage.SELECT, 1, 1, PeerMessage.of(request.query())).position())
+                .isEmpty();
+    }
 }
