@@ -7,6 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A file of sections, such as {@code storage.cfg}.
@@ -23,16 +26,20 @@ import java.util.Optional;
 public final class SectionFile {
     private final String file;
     private final SectionSyntax syntax;
+    private final Set<String> repeatable;
+    private final Map<Integer, SortedMap<Integer, String>> occurrences;
     private final byte[] content;
     private final List<Section> definitions;
     private final List<FormatProblem> problems;
     private final Map<String, Section> sections = new LinkedHashMap<>();
 
-    private SectionFile(String file, SectionSyntax syntax, byte[] content) {
+    private SectionFile(String file, SectionSyntax syntax, Set<String> repeatable, byte[] content) {
+        this.repeatable = repeatable;
         this.file = file;
         this.syntax = syntax;
         this.content = content;
-        var parser = new SectionParser(file, syntax, new Lines(content));
+        var parser = new SectionParser(file, syntax, repeatable, new Lines(content));
+        occurrences = parser.occurrences();
         definitions = parser.definitions();
         problems = parser.problems();
         definitions.forEach(section -> sections.put(syntax.identity(section.type(), section.name()), section));
@@ -45,12 +52,50 @@ public final class SectionFile {
      * @param content empty if the file does not exist
      */
     public static SectionFile parse(String file, SectionSyntax syntax, byte[] content) {
-        return new SectionFile(file, syntax, content.clone());
+        return new SectionFile(file, syntax, Set.of(), content.clone());
     }
 
     /** Parses a file that is already decoded. To edit a file, pass its bytes instead. */
     public static SectionFile parse(String file, SectionSyntax syntax, String text) {
-        return new SectionFile(file, syntax, text.getBytes(UTF_8));
+        return new SectionFile(file, syntax, Set.of(), text.getBytes(UTF_8));
+    }
+
+    /** Parses a file in which some keys have one line for each of their {@linkplain #values values}, such as {@code notifications.cfg}. */
+    public static SectionFile parse(String file, SectionSyntax syntax, Set<String> repeatable, byte[] content) {
+        return new SectionFile(file, syntax, Set.copyOf(repeatable), content.clone());
+    }
+
+    /** Returns all values of a key by line number. The section, which must be of this file, has only the first value. */
+    public SortedMap<Integer, String> values(Section section, String key) {
+        var values = new TreeMap<>(occurrences.getOrDefault(section.lineOf(key), Collections.emptySortedMap()));
+        Optional.ofNullable(section.properties().get(key)).ifPresent(first -> values.put(section.lineOf(key), first));
+        return values;
+    }
+
+    /**
+     * Returns a copy in which a key has one line for each value that is not empty.
+     *
+     * @throws FormatException as {@link #with} does, or if there are several values and the key is not repeatable
+     */
+    public SectionFile withValues(String id, String key, List<String> values) throws FormatException {
+        var wanted = values.stream().filter(value -> !value.isEmpty()).toList();
+        if (wanted.size() > 1 && !repeatable.contains(key)) {
+            throw new FormatException(key + " takes only one value");
+        }
+        var edited = with(id, Map.of(key, wanted.isEmpty() ? "" : wanted.getFirst()));
+        var section = edited.find(id).orElseThrow();
+        int first = section.lineOf(key);
+        var lines = new Lines(edited.content);
+        edited.values(section, key)
+                .tailMap(first + 1)
+                .reversed()
+                .keySet()
+                .forEach(line -> lines.remove(line - 1, line));
+        for (int index = 1; index < wanted.size(); index++) {
+            Lines.requireOneLine(key, wanted.get(index));
+            lines.insert(first + index - 1, "\t" + key + " " + wanted.get(index));
+        }
+        return new SectionFile(file, syntax, repeatable, lines.bytes());
     }
 
     /** Returns the path that problem reports name. */
@@ -118,7 +163,7 @@ public final class SectionFile {
                 lines.set(index, "\t" + key + " " + value);
             }
         }
-        return new SectionFile(file, syntax, lines.bytes());
+        return new SectionFile(file, syntax, repeatable, lines.bytes());
     }
 
     private SectionFile withSection(String id) throws FormatException {
@@ -140,7 +185,7 @@ public final class SectionFile {
             lines.insert(lines.size(), "");
         }
         lines.insert(lines.size(), type + ": " + name);
-        return new SectionFile(file, syntax, lines.bytes());
+        return new SectionFile(file, syntax, repeatable, lines.bytes());
     }
 
     /** Returns the section {@code TYPE:NAME}, if it exists. */
@@ -164,7 +209,7 @@ public final class SectionFile {
                         section.line() - 1, end < lines.size() && lines.get(end).isBlank() ? end + 1 : end);
             }
         }
-        return new SectionFile(file, syntax, lines.bytes());
+        return new SectionFile(file, syntax, repeatable, lines.bytes());
     }
 
     /** Returns the index after the last indented line of a section. Unindented comments after that line belong to what follows. */

@@ -6,6 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Parses the lines of one section file. */
@@ -16,12 +19,15 @@ final class SectionParser {
 
     private final String file;
     private final SectionSyntax syntax;
+    private final Set<String> repeatable;
+    private final Map<Integer, SortedMap<Integer, String>> occurrences = new HashMap<>();
     private final List<Draft> drafts = new ArrayList<>();
     private final Map<String, Integer> headerLines = new HashMap<>();
     private final List<FormatProblem> problems = new ArrayList<>();
     private boolean inSection;
 
-    SectionParser(String file, SectionSyntax syntax, Lines lines) {
+    SectionParser(String file, SectionSyntax syntax, Set<String> repeatable, Lines lines) {
+        this.repeatable = repeatable;
         this.file = file;
         this.syntax = syntax;
         for (int index = 0; index < lines.size(); index++) {
@@ -98,11 +104,21 @@ final class SectionParser {
             report(number, "expected a 'TYPE: NAME' line before this key");
         } else if (!inSection) {
             report(number, key + " is outside a section; remove the empty line above it, or correct the header");
-        } else if (drafts.getLast().lines().putIfAbsent(key, number) != null) {
+        } else if (drafts.getLast().lines().containsKey(key) && !repeatable.contains(key)) {
             report(number, "duplicate key " + key);
         } else {
-            drafts.getLast().values().put(key, parts.length > 1 ? parts[1] : "");
+            var value = parts.length > 1 ? parts[1] : "";
+            drafts.getLast().values().putIfAbsent(key, value);
+            int first = drafts.getLast().lines().computeIfAbsent(key, _ -> number);
+            if (repeatable.contains(key)) {
+                occurrences.computeIfAbsent(first, _ -> new TreeMap<>()).put(number, value);
+            }
         }
+    }
+
+    /** Returns the values of each repeatable key by line number, under the number of its first line. */
+    Map<Integer, SortedMap<Integer, String>> occurrences() {
+        return occurrences;
     }
 
     private void report(int number, String message) {
