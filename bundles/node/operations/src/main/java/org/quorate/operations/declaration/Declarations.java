@@ -68,7 +68,7 @@ public record Declarations(List<RouteBinding> routes, List<CommandBinding> comma
                     .strip();
             commands.addAll(CommandBinding.parse(
                     words,
-                    command.prompted(),
+                    Inheritance.expand(provider, command.prompted()),
                     new Binding(provider, method, command.view(), command.defaults(), command.fixed(), false, true)));
         }
     }
