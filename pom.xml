@@ -56,6 +56,9 @@
     <jersey.version>3.1.12</jersey.version>
     <hk2.version>3.0.6</hk2.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <gson.version>2.13.2</gson.version>
+    <!-- One version for the REST API and the notifications, because the SBOM lists only one. -->
+    <activation.version>2.1.0</activation.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Most tests are over before the second compiler pays. Modules whose tests compute for long set 4. -->
     <tests.compiler.level>1</tests.compiler.level>
@@ -426,6 +429,11 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>jakarta.activation</groupId>
+        <artifactId>jakarta.activation-api</artifactId>
+        <version>${activation.version}</version>
+      </dependency>
+      <dependency>
         <groupId>jakarta.ws.rs</groupId>
         <artifactId>jakarta.ws.rs-api</artifactId>
         <version>3.1.0</version>
@@ -483,7 +491,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.13.2</version>
+        <version>${gson.version}</version>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>

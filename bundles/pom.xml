@@ -89,6 +89,7 @@
     <module>testkit/plugin-kit</module>
     <module>testkit/simulator</module>
     <module>testkit/transport-kit</module>
+    <module>products/notifications</module>
   </modules>
 
   <build>

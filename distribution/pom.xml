@@ -451,6 +451,12 @@
       <artifactId>java-diff-utils</artifactId>
     </dependency>
 
+    <!-- Ships in products/, and is no run bundle. This orders the build, and adds its libraries to the SBOM. -->
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>quorate.notifications</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- For the SDK only. The resolver ignores this scope. -->
     <dependency>
       <groupId>org.quorate</groupId>

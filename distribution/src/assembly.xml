@@ -67,6 +67,14 @@
     </fileSet>
   </fileSets>
 
+  <files>
+    <file>
+      <source>../bundles/products/notifications/target/notifications-${project.version}.zip</source>
+      <outputDirectory>products</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
+
   <!-- The class path of the launcher; its manifest names the others. -->
   <dependencySets>
     <dependencySet>

@@ -107,6 +107,7 @@ class LayeringTest {
         try (var bundles = Files.walk(BUNDLES, 2)) {
             var folders = new ArrayList<Path>();
             bundles.map(bundle -> bundle.resolve("target/classes"))
+                    .filter(classes -> !classes.startsWith(BUNDLES.resolve("products"))) // see ShippedProductsTest
                     .filter(Files::isDirectory)
                     .forEach(folders::add);
             return new ClassFileImporter().importPaths(folders);

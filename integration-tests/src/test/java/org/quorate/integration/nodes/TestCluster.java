@@ -51,6 +51,15 @@ final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
+    /** Starts three nodes that serve the REST API until they are restarted. */
+    static TestCluster startWithRest(Path folder) throws IOException, InterruptedException {
+        Requires.mount();
+        var cluster = new TestCluster(folder);
+        var result = cluster.program.run("demo", "--dir", folder.toString(), "--detach");
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return cluster;
+    }
+
     /** With knet. Each node serves metrics on port 9664 of its address. */
     static TestCluster startWithMetrics(Path folder) throws IOException, InterruptedException {
         var cluster = new TestCluster(folder);

@@ -1,0 +1,111 @@
+package quorate.notifications.core;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.quorate.events.Event;
+import org.quorate.events.Timeline;
+
+/** Groups events into incidents, and closes each incident when it has become quiet. */
+final class Incidents {
+    /** An incident that does not become quiet is reported after this many times the settling time. */
+    private static final int MAX_SETTLES = 4;
+
+    /** A recurring fact is new again after a pause of this length. */
+    private static final long RECURRENCE = Duration.ofMinutes(15).toMillis();
+
+    private final Map<String, Incident> open = new LinkedHashMap<>();
+
+    /** The latest time of each recurring fact, by its headline. There are at most two for a node. */
+    private final Map<String, Long> recurring = new TreeMap<>();
+
+    private static final class Incident {
+        String firstEvent = "";
+        long time;
+        long opened;
+        long changed;
+        final Set<String> headlines = new LinkedHashSet<>();
+        final Set<String> services = new LinkedHashSet<>();
+        final Set<Topic> topics = new LinkedHashSet<>();
+        final Chain chain = new Chain();
+    }
+
+    /** Returns whether any of the events mattered. */
+    boolean receive(Timeline timeline, long now) {
+        var known = Chain.index(timeline);
+        boolean mattered = false;
+        for (var entry : timeline.entries()) {
+            var trigger = Trigger.of(entry.event());
+            var incident = trigger == null ? withService(entry.event()) : triggered(trigger, entry, now);
+            if (incident != null) {
+                incident.chain.add(entry, known);
+                incident.changed = now;
+            }
+            mattered |= trigger != null || incident != null;
+        }
+        return mattered;
+    }
+
+    /** Returns the open incident that has moved the service of an event. */
+    private @Nullable Incident withService(Event event) {
+        var service = event.what().text("service");
+        return open.values().stream()
+                .filter(incident -> !service.isEmpty() && incident.services.contains(service))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable Incident triggered(Trigger trigger, Timeline.Entry entry, long now) {
+        long time = entry.time().toEpochMilli();
+        if (trigger.recurring() && isRepeat(trigger.headline(), time, now)) {
+            return null;
+        }
+        var incident = withService(entry.event());
+        if (incident == null) {
+            incident = open.computeIfAbsent(trigger.subject(), _ -> new Incident());
+        }
+        if (incident.headlines.isEmpty()) {
+            incident.firstEvent = entry.event().id();
+            incident.time = time;
+            incident.opened = now;
+        }
+        incident.headlines.add(trigger.headline());
+        incident.topics.add(trigger.topic());
+        incident.services.add(entry.event().what().text("service"));
+        return incident;
+    }
+
+    /** Compares the times of the events, because the record of the affected node arrives only when that node returns. */
+    private boolean isRepeat(String headline, long time, long now) {
+        recurring.values().removeIf(latest -> latest > now + RECURRENCE); // from a wrong clock
+        var latest = recurring.get(headline);
+        recurring.merge(headline, time, Math::max);
+        return latest != null && time < latest + RECURRENCE;
+    }
+
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
+    /** Removes and returns the incidents that are due. */
+    List<Notification> close(Policy policy, long now) {
+        var due = open.values().stream()
+                .filter(incident -> Policy.elapsed(policy.settle(), incident.changed, now)
+                        || Policy.elapsed(MAX_SETTLES * policy.settle(), incident.opened, now))
+                .toList();
+        open.values().removeAll(due);
+        return due.stream()
+                .map(incident -> Notification.of(
+                        incident.firstEvent,
+                        incident.time,
+                        String.join("; ", incident.headlines),
+                        incident.chain.toString(),
+                        incident.topics))
+                .toList();
+    }
+}
