@@ -51,6 +51,9 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.10.1</asm.version>
+    <cm-json.version>2.0.6</cm-json.version>
+    <osgi-converter.version>1.0.9</osgi-converter.version>
+    <osgi-function.version>1.2.0</osgi-function.version>
     <parsson.version>1.1.9</parsson.version>
     <!-- The Jakarta REST whiteboard imports Jersey [3.1,4). -->
     <jersey.version>3.1.12</jersey.version>
@@ -288,7 +291,7 @@
       <dependency>
         <groupId>org.apache.felix</groupId>
         <artifactId>org.apache.felix.cm.json</artifactId>
-        <version>2.0.6</version>
+        <version>${cm-json.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.parsson</groupId>
@@ -298,7 +301,7 @@
       <dependency>
         <groupId>org.osgi</groupId>
         <artifactId>org.osgi.util.converter</artifactId>
-        <version>1.0.9</version>
+        <version>${osgi-converter.version}</version>
       </dependency>
       <dependency>
         <groupId>org.osgi</groupId>
@@ -308,7 +311,7 @@
       <dependency>
         <groupId>org.osgi</groupId>
         <artifactId>org.osgi.util.function</artifactId>
-        <version>1.2.0</version>
+        <version>${osgi-function.version}</version>
       </dependency>
       <dependency>
         <groupId>org.osgi</groupId>

@@ -1,4 +1,5 @@
 package org.quorate.cli;
+import org.quorate.cli.plugin.IndexCommand;
 
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -81,8 +82,7 @@ public final class Main {
     private static int run(String command, List<String> rest) throws StartException {
         var name = "quorate " + command;
         var verb = rest.isEmpty() || rest.getFirst().startsWith("-") ? "" : rest.getFirst();
-        if (command.equals("plugin") && verb.equals("new")) {
-            return Commands.run(name + " new", new NewCommand(), rest.subList(1, rest.size()));
+        if (command.equals("plugin") && (verb.equals("new") || verb.equals("index"))) { return Commands.run(name + " " + verb, verb.equals("new") ? new NewCommand() : new IndexCommand(), rest.subList(1, rest.size()));
         }
         boolean hasVerbs = CommandCatalog.WITH_VERBS.contains(command);
         if (PveProgram.NAMES.contains(command) || !CommandCatalog.isLocal(command) || (hasVerbs && !verb.isEmpty())) {

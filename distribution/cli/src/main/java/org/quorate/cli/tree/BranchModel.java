@@ -1,4 +1,5 @@
 package org.quorate.cli.tree;
+import org.quorate.cli.plugin.IndexCommand;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,7 +49,7 @@ public final class BranchModel {
                     .footer("", "Run '" + branch.name() + " COMMAND --help' for the options of a command.");
         }
         if (branch.words().equals(List.of("plugin"))) {
-            model.addSubcommand("new", Commands.model("new", new NewCommand()));
+            model.addSubcommand("new", Commands.model("new", new NewCommand())); model.addSubcommand("index", Commands.model("index", new IndexCommand()));
         }
         return model;
     }

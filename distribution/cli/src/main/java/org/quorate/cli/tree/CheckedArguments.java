@@ -1,4 +1,7 @@
 package org.quorate.cli.tree;
+import org.quorate.plugins.repository.Repository;
+import java.nio.file.Files;
+import java.util.HashMap;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +32,7 @@ final class CheckedArguments {
                 var values = new CommandLine(syntax, arguments).values();
                 refuseUnknownOptions(variant, arguments);
                 requireAll(syntax, values);
-                var files = syntax.operands().stream()
+                if (syntax.words().equals(List.of("plugin", "install"))) { return forInstallation(syntax, values); } var files = syntax.operands().stream()
                         .map(Argument::name)
                         .filter(LOCAL_FILES::contains)
                         .flatMap(name -> values.getOrDefault(name, List.of()).stream())
@@ -55,7 +58,16 @@ final class CheckedArguments {
         throw StartException.usage(command.name() + ": " + problem + "; see '" + command.name() + " --help'");
     }
 
-    /** The shell takes these for operands if a declared command has no options, as the releases did. */
+    /** The operand is a file or a name, and two options are files too. */
+private static List<String> forInstallation(CommandSyntax syntax, Map<String, List<String>> values) {
+ var resolved = new HashMap<>(values);
+ var operand = values.getOrDefault("file", List.of("")).getFirst();
+ boolean isName = Repository.isName(operand) && (values.containsKey("repository") || !Files.isRegularFile(Path.of(operand)));
+ for (var key : isName ? List.of("repository", "cacert") : List.of("file")) {
+  resolved.computeIfPresent(key, (_, paths) -> paths.stream().map(CheckedArguments::absolute).toList()); }
+ return forGogo(syntax, resolved); }
+
+/** The shell takes these for operands if a declared command has no options, as the releases did. */
     private static void refuseUnknownOptions(Catalog.Entry command, List<String> arguments) {
         if (!command.operation().isEmpty()
                 && !command.syntax().open()

@@ -18,7 +18,15 @@ public final class NodeFeatures {
     /** Begins the name of the system property that states why the options of this node do not allow a feature. */
     public static final String OBSTACLE = "quorate.features.obstacle.";
 
-    private NodeFeatures() {}
+    /** The framework property with the names of all features of the distribution. */
+public static final String KNOWN = "quorate.features.known";
+
+/** A service that is called after features of this node were enabled or disabled. */
+public interface Listener {
+/** Must not block. */
+void featuresChanged(); }
+
+private NodeFeatures() {}
 
     /** Returns the message with which every front end reports that a feature is not running on this node. */
     public static String absence(String feature) {

@@ -1,4 +1,5 @@
 package org.quorate.shell.command;
+import org.quorate.support.ProductPart;
 
 import java.nio.file.Path;
 import java.util.Objects;
@@ -56,13 +57,14 @@ record BundleChanges(BundleContext context, Path deploy) {
 
     /** Returns a line for the user. */
     String uninstall(Bundle bundle) throws CommandFailedException {
-        perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
+        var product = ProductPart.at(bundle.getLocation()).map(ProductPart::product);
+if (product.isPresent()) { throw new CommandFailedException(bundle.getSymbolicName() + " is part of a product; run plugin:remove " + product.get()); }
+perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
         return "uninstalled " + bundle.getSymbolicName() + " on this node; " + permanently(bundle);
     }
 
     /** Explains when a stopped or uninstalled bundle returns. */
-    String permanently(Bundle bundle) {
-        var name = String.valueOf(bundle.getSymbolicName());
+    String permanently(Bundle bundle) { var name = ProductPart.at(bundle.getLocation()).map(ProductPart::product).orElse(String.valueOf(bundle.getSymbolicName()));
         if (BundleSource.isBuiltIn(context, bundle)) {
             return "it starts again with the node";
         }

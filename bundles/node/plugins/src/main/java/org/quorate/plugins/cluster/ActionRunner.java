@@ -1,4 +1,5 @@
 package org.quorate.plugins.cluster;
+import java.nio.file.Path;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -40,21 +41,19 @@ final class ActionRunner {
             switch (action) {
                 case Agent.Sync _ -> committed.sync();
                 case Agent.Prune(var sha256) -> store.delete(sha256);
-                case Agent.Check(var name, var jar) -> {
-                    var found = local.check(store.verified(jar.sha256())).name();
+                case Agent.Check(var name, var target) when target.isEmpty() -> local.checkRemoval(name); case Agent.Check(var name, var target) -> { var found = local.check(store.verified(Artifact.digestOf(target))).name();
                     if (!found.equals(name)) {
                         throw new PluginException("the JAR contains " + found + " instead of " + name);
                     }
                 }
                 case Agent.Try(var trial) -> {
                     unconfirmed.set(trial.name(), true);
-                    apply(trial.user(), trial.name(), trial.target());
+                    apply(trial.user(), trial.name(), trial.target(), false);
                 }
                 case Agent.Converge(var name, var target) -> {
-                    if (!runs(name, target)) {
-                        apply(Audit.SYSTEM, name, target);
+                    boolean undo = unconfirmed.names().contains(name); if (!runs(name, target)) { apply(Audit.SYSTEM, name, target, undo);
                     } else if (target.isEmpty()) {
-                        local.deactivate(name); // the list may be incomplete while the node starts
+                        change(name, Optional.empty(), undo); // the list may be incomplete while the node starts
                     }
                     unconfirmed.set(name, false);
                 }
@@ -73,16 +72,15 @@ final class ActionRunner {
         return digest.equals(Artifact.digestOf(target));
     }
 
-    private void apply(String user, String name, Optional<Artifact> target)
+    private void change(String name, Optional<Path> jar, boolean undo) throws PluginException, InterruptedException {
+if (undo) { local.undo(name, jar); } else if (jar.isPresent()) { local.activate(jar.get()); } else { local.deactivate(name); } }
+
+private void apply(String user, String name, Optional<Artifact> target, boolean undo)
             throws PluginException, IOException, InterruptedException {
         var action = target.map(jar -> "activate " + name + " " + jar.version() + " (sha256 " + jar.sha256() + ")")
                 .orElse("deactivate " + name);
         try {
-            if (target.isPresent()) {
-                local.activate(store.verified(target.get().sha256()));
-            } else {
-                local.deactivate(name);
-            }
+            change(name, target.isPresent() ? Optional.of(store.verified(target.get().sha256())) : Optional.empty(), undo);
             if (!runs(name, target)) {
                 throw new PluginException("the node does not list the expected version after the change; see its log");
             }

@@ -1,4 +1,6 @@
 package org.quorate.plugins.cluster;
+import java.util.TreeMap;
+import org.quorate.plugins.rollout.Coordinator.Request;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,8 +56,16 @@ public final class ClusterPlugins implements Plugins {
     private static final int MAX_QUOTE_CHARS = 200;
     private static final Logger LOG = System.getLogger(ClusterPlugins.class.getName());
 
-    private interface Preparation {
-        Change prepare() throws PluginException, IOException, InterruptedException;
+    /**
+     * The options of an installation.
+     *
+     * @param sha256 the digest that the file must have
+     * @param identity the name and version that the file must have, separated by a space
+     * @param nodes the names of the canaries; empty for all nodes
+     */
+public record Options(Optional<String> sha256, Optional<String> identity, List<String> nodes, boolean dryRun) {}
+
+private interface Preparation { Request prepare() throws PluginException, IOException, InterruptedException;
     }
 
     private final BundleContext context;
@@ -139,27 +149,36 @@ public final class ClusterPlugins implements Plugins {
     @Override
     public void install(InputStream jar, Optional<String> sha256, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        run("install", user, progress, () -> upload(jar, sha256.map(digest -> digest.toLowerCase(Locale.ROOT))));
-    }
+        install(jar, new Options(sha256, Optional.empty(), List.of(), false), user, progress); }
+
+/** Installs a bundle or a product with options. */
+public void install(InputStream jar, Options options, String user, Consumer<String> progress) throws PluginException, InterruptedException {
+run("install", user, progress, () -> upload(jar, options, user, progress)); }
 
     @Override
     public void rollback(String name, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        run("rollback", user, progress, () -> {
+        rollback(name, false, user, progress); }
+
+/** Rolls a plugin back, or only checks whether that is possible. */
+public void rollback(String name, boolean dryRun, String user, Consumer<String> progress) throws PluginException, InterruptedException { run("rollback", user, progress, () -> {
             var entry = installed(name);
             if (!entry.reversible()) {
                 throw new PluginException(
                         name + " was already rolled back to " + entry.current().version()
                                 + ", and no earlier version is kept; use plugin:install or plugin:remove");
             }
-            return Change.rollback(name, entry);
+            return new Request(user, Change.rollback(name, entry), false, dryRun);
         });
     }
 
     @Override
     public void remove(String name, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        run("remove", user, progress, () -> Change.remove(name, installed(name)));
+        remove(name, false, user, progress); }
+
+/** Removes a plugin, or only checks whether that is possible. */
+public void remove(String name, boolean dryRun, String user, Consumer<String> progress) throws PluginException, InterruptedException { run("remove", user, progress, () -> new Request(user, Change.remove(name, installed(name)), false, dryRun));
     }
 
     private void run(String verb, String user, Consumer<String> progress, Preparation preparation)
@@ -169,8 +188,7 @@ public final class ClusterPlugins implements Plugins {
         }
         RolloutRun run = null;
         try {
-            var change = preparation.prepare();
-            var action = verb + " " + change.name();
+            var request = preparation.prepare(); var change = request.change(); var action = (request.dryRun() ? "dry run of " : "") + verb + " " + change.name();
             audit(
                     user,
                     action
@@ -178,7 +196,7 @@ public final class ClusterPlugins implements Plugins {
                                     .map(jar -> " " + jar.version() + " (sha256 " + jar.sha256() + ")")
                                     .orElse(""),
                     "started");
-            run = new RolloutRun(participant, committed, change, user, line -> audit(user, action, line));
+            run = new RolloutRun(participant, committed, request, line -> audit(user, action, line));
             run.start(failure -> {
                 release();
                 audit(
@@ -207,8 +225,9 @@ public final class ClusterPlugins implements Plugins {
         busy.set(false);
     }
 
-    private Change upload(InputStream in, Optional<String> expected)
-            throws PluginException, IOException, InterruptedException {
+    private Request upload(InputStream in, Options options, String user, Consumer<String> progress) throws PluginException, IOException, InterruptedException {
+var canaries = ids(options.nodes());
+var expected = options.sha256().map(digest -> digest.toLowerCase(Locale.ROOT));
         if (expected.isPresent() && !Artifact.isDigest(expected.get())) {
             throw new PluginException("sha256: found '" + Excerpt.of(expected.get(), MAX_QUOTE_CHARS)
                     + "', must be 64 hexadecimal digits");
@@ -222,18 +241,29 @@ public final class ClusterPlugins implements Plugins {
                         + "; obtain the file again");
             }
             var jar = check(file);
-            EssentialBundles.refuse(context, jar.name());
+            var found = jar.name() + " " + jar.version();
+if (!options.identity().orElse(found).equals(found)) { throw new PluginException("the file contains " + found + ", not " + options.identity().orElseThrow() + "; correct the repository's index"); }
+if (options.dryRun()) { jar.parts().forEach(part -> progress.accept(found + " contains " + part)); }
+EssentialBundles.refuse(context, jar.name());
             var change = Change.install(
-                    jar.name(), entry(jar.name()), new Artifact(jar.version(), digest, Files.size(file)));
+                    jar.name(), entry(jar.name()), new Artifact(jar.version(), digest, Files.size(file)), canaries);
             participant.pin(digest);
             store.add(file, digest);
-            return change;
+            return new Request(user, change, !jar.parts().isEmpty(), options.dryRun());
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
-    /** Checks an upload, without showing the operator the name of the temporary file. */
+    private Set<Integer> ids(List<String> nodes) throws PluginException {
+ var known = new TreeMap<String, Integer>();
+ participant.view().names().forEach((id, name) -> known.put(name, id));
+ for (var node : nodes) { if (!known.containsKey(node)) {
+  throw new PluginException("the cluster has no node '" + Excerpt.of(node, MAX_QUOTE_CHARS) + "'; give some of " + String.join(", ", known.keySet())); } }
+ known.keySet().retainAll(nodes);
+ return Set.copyOf(known.values()); }
+
+/** Checks an upload, without showing the operator the name of the temporary file. */
     private LocalPlugins.Jar check(Path file) throws PluginException, InterruptedException {
         try {
             return local.check(file);

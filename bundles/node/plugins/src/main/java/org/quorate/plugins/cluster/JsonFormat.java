@@ -1,4 +1,6 @@
 package org.quorate.plugins.cluster;
+import jakarta.json.JsonValue;
+import java.util.TreeSet;
 
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
@@ -29,16 +31,20 @@ final class JsonFormat {
 
     private JsonFormat() {}
 
-    static byte[] encode(Map<String, Entry> committed) {
+    /** A canary version has its own section, so that release 0.2.0 finds only the version of the other nodes. */
+static byte[] encode(Map<String, Entry> committed) { var canaries = JSON.createObjectBuilder();
         var plugins = JSON.createObjectBuilder();
-        new TreeMap<>(committed).forEach((name, entry) -> {
+        new TreeMap<>(committed).forEach((name, entry) -> { if (!entry.canaries().isEmpty()) {
+canaries.add(name, json(entry.current()).add("nodes", JSON.createArrayBuilder(new TreeSet<>(entry.canaries()))));
+entry.previous().ifPresent(jar -> plugins.add(name, JSON.createObjectBuilder().add("current", json(jar)).add("reversible", false)));
+return; }
             var json = JSON.createObjectBuilder()
                     .add("current", json(entry.current()))
                     .add("reversible", entry.reversible());
             entry.previous().ifPresent(jar -> json.add("previous", json(jar)));
             plugins.add(name, json);
         });
-        return bytes(JSON.createObjectBuilder().add("plugins", plugins));
+        return bytes(JSON.createObjectBuilder().add("plugins", plugins).add("canaries", canaries));
     }
 
     /** Parses the committed state; no content means no plugins. Throws {@link IllegalArgumentException} if it is invalid. */
@@ -57,7 +63,12 @@ final class JsonFormat {
                                                 .map(JsonFormat::artifact),
                                         entry.getBoolean("reversible")));
                     });
-                    return committed;
+                    json.getOrDefault("canaries", JsonValue.EMPTY_JSON_OBJECT).asJsonObject().forEach((name, value) -> {
+ var canary = value.asJsonObject();
+ var stable = Optional.ofNullable(committed.get(name)).map(Entry::current);
+ var nodes = Set.copyOf(canary.getJsonArray("nodes").getValuesAs(JsonNumber::intValue));
+ committed.put(name, new Entry(artifact(canary), stable, true, nodes)); });
+return committed;
                 });
     }
 
@@ -70,7 +81,7 @@ final class JsonFormat {
                         .add("sha256", plugin.sha256())
                         .add("state", plugin.state())
                         .add("source", plugin.source())
-                        .add("detail", plugin.detail())));
+                        .add("detail", plugin.detail()).add("singletons", plugin.singletons())));
         var answer = report.answer();
         var json = JSON.createObjectBuilder()
                 .add("safeMode", report.safeMode())
@@ -83,7 +94,7 @@ final class JsonFormat {
                                 .add("trial", answer.trial())
                                 .add("stage", answer.stage().name())
                                 .add("problem", answer.problem()))
-                .add("received", report.receivedPercent());
+                .add("received", report.receivedPercent()).add("products", report.supportsProducts());
         report.trial().ifPresent(trial -> json.add("trial", json(trial)));
         return bytes(json);
     }
@@ -105,7 +116,7 @@ final class JsonFormat {
                             answer.getString("trial"),
                             Stage.valueOf(answer.getString("stage")),
                             answer.getString("problem")),
-                    json.getInt("received"));
+                    json.getInt("received"), json.getBoolean("products", false));
         });
     }
 
@@ -141,7 +152,7 @@ final class JsonFormat {
                 json.getString("sha256"),
                 json.getString("state"),
                 json.getString("source"),
-                json.getString("detail"));
+                json.getString("detail"), json.getString("singletons", ""));
     }
 
     private static Trial trial(JsonObject json) {

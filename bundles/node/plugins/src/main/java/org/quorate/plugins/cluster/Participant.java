@@ -121,7 +121,7 @@ final class Participant implements RolloutGroup.Receiver {
                         plugin.sha256(),
                         plugin.state(),
                         plugin.source(),
-                        Excerpt.of(plugin.detail(), MAX_DETAIL_CHARS)))
+                        Excerpt.of(plugin.detail(), MAX_DETAIL_CHARS), plugin.singletons()))
                 .toList();
         reports.remove(self);
         var current = own.or(() -> reports.values().stream()
@@ -141,7 +141,7 @@ final class Participant implements RolloutGroup.Receiver {
                         latest.failures(),
                         own,
                         answer,
-                        transfers.percent(digest)));
+                        transfers.percent(digest), true));
         return views.apply(reports);
     }
 

@@ -25,14 +25,14 @@ final class RolloutRun {
 
     private volatile Optional<String> failure;
 
-    RolloutRun(Participant participant, CommittedState committed, Change change, String user, Consumer<String> audit) {
+    RolloutRun(Participant participant, CommittedState committed, Coordinator.Request request, Consumer<String> audit) {
         this.participant = participant;
         this.committed = committed;
-        this.change = change;
+        this.change = request.change();
         this.failure = Optional.of(
                 change.name()
                         + ": the plugin manager stopped during the rollout; the nodes converge by themselves, so check plugin:list");
-        this.coordinator = new Coordinator(UUID.randomUUID().toString(), user, change, Participant.now(), line -> {
+        this.coordinator = new Coordinator(UUID.randomUUID().toString(), request, Participant.now(), line -> {
             audit.accept(line);
             lines.add(Optional.of(line));
         });

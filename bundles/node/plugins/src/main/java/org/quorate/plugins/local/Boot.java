@@ -53,15 +53,7 @@ final class Boot {
     }
 
     private void start(String name) throws IOException, InterruptedException {
-        var bundle = bundles.current(name).filter(unchecked::contains);
-        if (bundle.isPresent()) {
-            try {
-                framework.lifecycle().start(bundle.get());
-            } catch (PluginException e) {
-                reject(bundle.get(), e);
-            }
-        }
-    }
+        for (var bundle : bundles.unit(name)) { try { if (unchecked.contains(bundle)) { framework.lifecycle().start(bundle); } } catch (PluginException e) { reject(bundle, e); return; } } }
 
     /** Checks the bundles that were started early, now that the services that they need exist. */
     void finish() throws IOException, InterruptedException {
@@ -81,6 +73,6 @@ final class Boot {
     private void reject(Bundle bundle, PluginException reason) throws IOException, InterruptedException {
         unchecked.remove(bundle);
         reconciler.reject(bundle, reason.getMessage() + ". Correct the problem and install it again");
-        reconciler.replace(Bundles.name(bundle));
+        reconciler.replace(Bundles.pluginName(bundle));
     }
 }

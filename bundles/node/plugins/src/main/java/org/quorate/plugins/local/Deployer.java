@@ -18,20 +18,19 @@ import org.quorate.plugins.local.jar.PluginJar;
 
 /** The operations on the plugins of this node. Confined to the manager's thread, except for {@link #list}. */
 final class Deployer {
-    private static final Logger LOG = System.getLogger(Deployer.class.getName());
 
     private final boolean safeMode;
     private final Exchange.Framework framework;
     private final Bundles bundles;
     private final BuiltIns builtIns;
     private final JarStore store;
-    private final Installer installer;
+    private final Requests requests;
     private final Reconciler reconciler;
     private final Boot boot;
 
     private Set<JarStore.StoredFile> loaded;
     private Set<JarStore.StoredFile> lastListed;
-    private List<Bundle> lastBundles = List.of();
+    private List<Bundle> lastBundles = List.of(); private List<String> lastFeatures = List.of();
 
     private volatile Inventory inventory = Inventory.EMPTY;
 
@@ -54,9 +53,9 @@ final class Deployer {
         this.builtIns =
                 new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), shipped);
         this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
-        this.installer = new Installer(framework, builtIns);
+        var installer = new Installer(framework, builtIns);
         this.reconciler = new Reconciler(store, bundles, builtIns, installer);
-        this.boot = new Boot(framework, builtIns, reconciler);
+        this.requests = new Requests(bundles, builtIns, store, installer, reconciler); this.boot = new Boot(framework, builtIns, reconciler);
         this.loaded = Set.of();
         this.lastListed = loaded;
     }
@@ -96,9 +95,9 @@ final class Deployer {
         if (stable && !listed.equals(loaded)) {
             loadChanges(listed);
             reconcile();
-        } else if (!bundles.all().equals(lastBundles)) {
+        } else if (!bundles.all().equals(lastBundles) || !Products.runningFeatures().equals(lastFeatures)) {
             lastBundles.stream()
-                    .filter(bundle -> Bundles.isManaged(bundle) && bundle.getState() == Bundle.UNINSTALLED)
+                    .filter(bundle -> Bundles.isManaged(bundle) && !Bundles.isPart(bundle) && bundle.getState() == Bundle.UNINSTALLED)
                     .forEach(
                             bundle -> reconciler.reject(
                                     bundle,
@@ -115,9 +114,7 @@ final class Deployer {
     }
 
     private void reconcile() throws IOException, InterruptedException {
-        try {
-            publish();
-            if (!safeMode) {
+        try { lastFeatures = Products.runningFeatures(); publish(); if (!safeMode) {
                 reconciler.run();
             }
         } finally {
@@ -159,17 +156,20 @@ final class Deployer {
             boolean older = bundles.current(jar.name())
                     .filter(bundle -> bundle.getVersion().compareTo(jar.version()) > 0)
                     .isPresent();
-            install(jar, Source.CLUSTER, older ? Installer.Mode.FALLBACK : Installer.Mode.UPDATE);
+            install(jar, Source.CLUSTER, older ? Installer.Mode.REDUCE : reconciler.upgrade(jar));
         } finally {
             reconcile();
         }
     }
 
-    void deactivate(String name) throws IOException, InterruptedException {
-        if (store.delete(Source.CLUSTER, name)) {
-            reconcile();
-        }
-    }
+void checkRemoval(String name) throws PluginException, IOException, InterruptedException { requests.remove(name, Installer.Mode.TRIAL); }
+
+void deactivate(String name) throws PluginException, IOException, InterruptedException {
+ frozen = list();
+ try { requests.remove(name, Installer.Mode.REDUCE); store.delete(Source.CLUSTER, name); } finally { publish(); frozen = null; reconcile(); } }
+
+void undo(String name, Optional<Path> file) throws PluginException, IOException, InterruptedException {
+ try { if (file.isPresent()) { refuseInSafeMode(); install(read(file.get()), Source.CLUSTER, Installer.Mode.FALLBACK); } else { store.delete(Source.CLUSTER, name); } } finally { reconcile(); } }
 
     /** Replaces a bundle with a file of the same symbolic name. */
     void update(String name, Path file) throws PluginException, IOException, InterruptedException {
@@ -193,7 +193,7 @@ final class Deployer {
 
     /** Discards the JAR of {@link #update(String, Path)}, or else loads the bundle again. */
     void reload(Bundle bundle) throws PluginException, IOException, InterruptedException {
-        var name = Bundles.name(bundle);
+        var name = Bundles.pluginName(bundle);
         try {
             if (store.delete(Source.COMMAND, name) || applyChangedFile(name)) {
                 return;
@@ -202,7 +202,7 @@ final class Deployer {
                     .filter(candidate -> candidate.jar().sha256().equals(Bundles.sha256(bundle)))
                     .findFirst();
             if (running.isPresent()) {
-                refuse(installer.install(List.of(running.get().jar()), Installer.Mode.UPDATE, () -> {}));
+                requests.replace(name, running.map(Candidate::jar), Installer.Mode.UPDATE, () -> {});
             } else if (name.equals(Bundles.name(framework.context().getBundle()))) {
                 throw new PluginException("the plugin manager cannot reload itself; restart the node instead");
             } else {
@@ -252,38 +252,12 @@ final class Deployer {
             throws PluginException, IOException, InterruptedException {
         frozen = list();
         try {
-            var outdated = reconciler.outdated(jar, source);
-            if (outdated.isPresent() && source == Source.CLUSTER) {
-                throw new PluginException(outdated.get());
-            }
-            boolean active = bundles.current(jar.name())
-                    .filter(bundle -> Bundles.sha256(bundle).equals(jar.sha256())
-                            && (Bundles.isStarted(bundle) || Bundles.isFragment(bundle)))
-                    .isPresent();
-            if (!active && !builtIns.isUnused(jar.name())) {
-                refuse(installer.install(List.of(jar), mode, () -> store.save(source, jar)));
-            } else if (mode != Installer.Mode.TRIAL) {
-                store.save(source, jar);
-            }
-            outdated.ifPresent(_ -> LOG.log(
-                    Level.WARNING,
-                    "plugin {0} is older than the built-in bundle, so it runs only until the node restarts",
-                    jar));
-        } catch (PluginException e) {
-            throw String.valueOf(e.getMessage()).startsWith(jar.toString())
-                    ? e
-                    : new PluginException(jar + " was refused: " + e.getMessage());
-        } finally {
+            requests.install(jar, source, mode); } finally {
             publish();
             frozen = null;
         }
     }
 
-    private static void refuse(List<Installer.Unresolved> refusals) throws PluginException {
-        if (!refusals.isEmpty()) {
-            throw new PluginException(refusals.getFirst().reason());
-        }
-    }
 
     private void refuseInSafeMode() throws PluginException {
         if (safeMode) {

@@ -1,18 +1,17 @@
 package org.quorate.plugins.local;
-
-import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.stream.Stream;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.osgi.framework.Bundle;
-import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
+import java.io.IOException;
+import java.util.ArrayList;
+import org.quorate.plugin.PluginException;
 
-/** Tests JARs against the framework, and exchanges them for the bundles of the same names. Confined to the manager's thread. */
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+
+/** Tests JARs and products against the framework, and exchanges them for those of the same names. Confined to the manager's thread. */
 final class Installer {
     private static final Logger LOG = System.getLogger(Installer.class.getName());
 
@@ -24,7 +23,9 @@ final class Installer {
         BEFORE_START,
         /** The successors must provide the services of the old bundles. */
         UPDATE,
-        /** The old bundles are withdrawn, so their services may disappear. */
+        /** Services may disappear, unless the configuration or another bundle uses them. */
+        REDUCE,
+        /** The old bundles cannot stay, so any service may disappear. */
         FALLBACK
     }
 
@@ -34,39 +35,61 @@ final class Installer {
     private final Exchange.Framework framework;
     private final Bundles bundles;
     private final BuiltIns builtIns;
+    private final Products products;
     private final SwapEvents events;
 
     Installer(Exchange.Framework framework, BuiltIns builtIns) {
         this.framework = framework;
         this.bundles = framework.bundles();
         this.builtIns = builtIns;
+        this.products = new Products(framework.context(), bundles, builtIns);
         this.events = new SwapEvents(framework.context());
     }
 
+    /** Installs all JARs together, or none. */
+    List<Unresolved> install(List<PluginJar> jars, Mode mode, Exchange.Commit commit)
+            throws PluginException, InterruptedException, IOException {
+        return change(jars, Optional.empty(), mode, commit);
+    }
+
     /**
-     * Installs all JARs together, or none.
+     * Installs JARs and removes a plugin in one exchange. A built-in bundle that the plugin has replaced is restored.
      *
      * @return the JARs that prevent the exchange; empty if it took place
      * @throws PluginException if the exchange is impossible, or was rolled back
      */
-    List<Unresolved> install(List<PluginJar> jars, Mode mode, Exchange.Commit commit)
+    List<Unresolved> change(List<PluginJar> jars, Optional<String> removed, Mode mode, Exchange.Commit commit)
             throws PluginException, InterruptedException, IOException {
-        var old = jars.stream()
-                .flatMap(jar -> bundles.current(jar.name()).stream())
-                .toList();
-        refuseObstacle(new Exchange(framework, old, List.of()));
-        var trial = new LinkedHashMap<Bundle, PluginJar>();
+        var leaving = removed.map(bundles::unit).orElse(List.of());
+        var old = Stream.concat(leaving.stream(), jars.stream().flatMap(jar -> replacedBy(jar).stream())).distinct().toList();
+        for (var jar : jars) {
+            products.check(jar, old);
+        }
+        refuse(new Exchange(framework, old, List.of()).obstacle());
+        var trial = new ArrayList<Bundle>();
         try {
             for (var jar : jars) {
-                trial.put(bundles.install(jar), jar);
+                var head = bundles.install(jar);
+                trial.add(head);
+                for (var part : jar.parts()) {
+                    // The bundles of some features are not installed yet while the node starts.
+                    if (mode == Mode.BEFORE_START ? part.features().isEmpty() : Products.isWanted(part)) {
+                        trial.add(bundles.install(head, jar, part));
+                    }
+                }
             }
-            var successors = List.copyOf(trial.keySet());
-            var unresolved = unresolved(trial, old);
+            var restored = removed.isPresent() ? installBuiltIn(removed.get()) : List.<Bundle>of();
+            trial.addAll(restored);
+            var unresolved = unresolved(jars, trial, old);
             if (!unresolved.isEmpty()) {
                 return unresolved;
             }
-            var exchange = new Exchange(framework, old, successors);
-            refuseObstacle(exchange);
+            refuse(framework.wiring().brokenRequirement(leaving, old, trial).map(broken -> broken + " from it; remove that plugin first"));
+            var exchange = new Exchange(framework, old, List.copyOf(trial));
+            refuse(exchange.obstacle());
+            if (mode != Mode.BEFORE_START && mode != Mode.FALLBACK) {
+                refuse(exchange.inUse());
+            }
             if (mode != Mode.TRIAL) {
                 for (var bundle : old) {
                     builtIns.remember(bundle);
@@ -80,82 +103,99 @@ final class Installer {
                             events.failed(jar.name(), jar.version().toString(), String.valueOf(e.getMessage()), began));
                     throw e;
                 }
+                removed.ifPresent(name -> logRemoved(name, leaving, restored, began));
                 jars.forEach(jar -> logInstalled(jar, old, began));
             }
             return List.of();
         } finally {
-            for (var bundle : trial.keySet()) {
-                framework.lifecycle().remove(bundle);
+            discard(trial);
+        }
+    }
+
+    /** Adds parts to a running product, after the node has enabled their features. */
+    void add(Bundle head, PluginJar product, List<PluginJar.Part> parts) throws PluginException, InterruptedException {
+        var trial = new ArrayList<Bundle>();
+        try {
+            for (var part : parts) {
+                trial.add(bundles.install(head, product, part));
             }
+            refuse(unresolved(List.of(product), trial, List.of()).stream().map(Unresolved::reason).findFirst());
+            var exchange = new Exchange(framework, List.of(), List.copyOf(trial));
+            trial.clear();
+            exchange.run(false, () -> {});
+        } finally {
+            discard(trial);
         }
     }
 
-    private static void run(Exchange exchange, Mode mode, Exchange.Commit commit)
-            throws PluginException, InterruptedException {
-        if (mode == Mode.BEFORE_START) {
-            exchange.beforeStart();
-        } else {
-            exchange.run(mode == Mode.UPDATE, commit);
+    private void discard(List<Bundle> trial) throws InterruptedException {
+        for (var bundle : trial.reversed()) {
+            framework.lifecycle().remove(bundle);
         }
     }
 
-    private List<Unresolved> unresolved(Map<Bundle, PluginJar> trial, List<Bundle> old) {
-        var reasons = framework.wiring().resolveOnTrial(trial.keySet());
+    /** A product also takes the place of the single plugins that it contains. */
+    private List<Bundle> replacedBy(PluginJar jar) {
+        return Stream.concat(Stream.of(jar.name()), jar.exclusiveParts().stream()).flatMap(name -> bundles.unit(name).stream()).toList();
+    }
+
+    private static void run(Exchange exchange, Mode mode, Exchange.Commit commit) throws PluginException, InterruptedException {
+        switch (mode) {
+            case BEFORE_START -> exchange.beforeStart();
+            case FALLBACK -> exchange.undo(commit);
+            default -> exchange.run(mode == Mode.UPDATE, commit);
+        }
+    }
+
+    private List<Unresolved> unresolved(List<PluginJar> jars, List<Bundle> trial, List<Bundle> old) {
+        var reasons = framework.wiring().resolveOnTrial(trial, old);
         var unresolved = new ArrayList<Unresolved>();
-        trial.forEach((bundle, jar) -> Optional.ofNullable(reasons.get(bundle))
-                .or(
-                        () -> old.stream()
-                                .filter(replaced -> Bundles.name(replaced).equals(jar.name()))
-                                .findFirst()
-                                .flatMap(
-                                        replaced -> framework.wiring().brokenRequirement(replaced, old, trial.keySet()))
-                                .map(
-                                        broken -> broken
-                                                + ", which this version does not provide; update both bundles together in the deploy directory"))
-                .ifPresent(reason -> unresolved.add(new Unresolved(jar, reason))));
+        for (var jar : jars) {
+            var replaced = replacedBy(jar).stream().filter(old::contains).toList();
+            reasons.entrySet().stream()
+                    .filter(reason -> Bundles.sha256(reason.getKey()).equals(jar.sha256()))
+                    .findFirst()
+                    .map(reason -> (jar.isProduct() ? "bundle " + Bundles.describe(reason.getKey()) + ": " : "") + reason.getValue())
+                    .or(() -> framework.wiring().brokenRequirement(replaced, old, trial)
+                            .map(broken -> broken + ", which this version does not provide; install both in one product archive, or remove that plugin first"))
+                    .ifPresent(reason -> unresolved.add(new Unresolved(jar, reason)));
+        }
         return unresolved;
     }
 
     private void logInstalled(PluginJar jar, List<Bundle> old, long beganNanos) {
-        var replaced = old.stream()
-                .filter(bundle -> Bundles.name(bundle).equals(jar.name()))
-                .findFirst();
-        events.swapped(
-                jar.name(), version(replaced.stream().toList()), jar.version().toString(), beganNanos);
-        LOG.log(
-                Level.INFO,
-                "plugin {0} {1}",
-                jar,
-                replaced.map(bundle -> "replaces version " + bundle.getVersion())
-                        .orElse("is installed"));
+        var replaced = version(old.stream().filter(bundle -> Bundles.name(bundle).equals(jar.name())).toList());
+        events.swapped(jar.name(), replaced, jar.version().toString(), beganNanos);
+        LOG.log(Level.INFO, "plugin {0} {1}", jar, replaced.isEmpty() ? "is installed" : "replaces version " + replaced);
+    }
+
+    private void logRemoved(String name, List<Bundle> old, List<Bundle> builtIn, long beganNanos) {
+        events.swapped(name, version(old), version(builtIn), beganNanos);
+        LOG.log(Level.INFO, "plugin {0} is removed{1}", name, builtIn.isEmpty() ? "" : "; the built-in version " + version(builtIn) + " is restored");
     }
 
     private static String version(List<Bundle> bundle) {
         return bundle.isEmpty() ? "" : bundle.getFirst().getVersion().toString();
     }
 
-    private static void refuseObstacle(Exchange exchange) throws PluginException {
-        var obstacle = exchange.obstacle();
-        if (obstacle.isPresent()) {
-            throw new PluginException(obstacle.get());
+    private static void refuse(Optional<String> reason) throws PluginException {
+        if (reason.isPresent()) {
+            throw new PluginException(reason.get());
         }
     }
 
-    /** Removes the managed bundle of a name, and installs the built-in one if there is one. */
-    void restore(String name) throws PluginException, InterruptedException {
-        var old = bundles.current(name).stream().toList();
+    private List<Bundle> installBuiltIn(String name) throws PluginException {
         var builtIn = builtIns.find(name);
-        var successors =
-                builtIn.isPresent() ? List.of(bundles.install(builtIn.get().location(), null)) : List.<Bundle>of();
-        framework.wiring().resolveOnTrial(successors);
+        return builtIn.isPresent() ? List.of(bundles.install(builtIn.get().location(), null)) : List.of();
+    }
+
+    /** Removes the managed bundles of a name without any check, and installs the built-in one if there is one. */
+    void restore(String name) throws PluginException, InterruptedException {
+        var old = bundles.unit(name);
+        var successors = installBuiltIn(name);
+        framework.wiring().resolveOnTrial(successors, old);
         long began = System.nanoTime();
         new Exchange(framework, old, successors).force();
-        events.swapped(name, version(old), version(successors), began);
-        LOG.log(
-                Level.INFO,
-                "plugin {0} is removed{1}",
-                name,
-                builtIn.map(own -> "; the built-in version " + own.version() + " is restored")
-                        .orElse(""));
+        logRemoved(name, old, successors, began);
     }
 }

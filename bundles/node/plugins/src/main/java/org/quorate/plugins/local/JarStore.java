@@ -77,7 +77,7 @@ final class JarStore {
         var name = path.getFileName().toString();
         return !name.startsWith(".")
                 && (source == Source.LAST_HEALTHY
-                        || name.toLowerCase(Locale.ROOT).endsWith(".jar")
+                        || name.matches("(?is).*\\.(jar|zip)")
                         || ExplodedBundle.isOne(path));
     }
 
@@ -224,7 +224,7 @@ final class JarStore {
 
     void deleteUnusedCopies() throws IOException {
         var used = accepted.values().stream()
-                .map(candidate -> candidate.jar().file())
+                .flatMap(candidate -> candidate.jar().files())
                 .collect(Collectors.toSet());
         try (var files = Files.newDirectoryStream(copies, file -> !used.contains(file))) {
             for (var file : files) {
@@ -245,7 +245,10 @@ final class JarStore {
         return byName;
     }
 
-    /** Returns the files that failed the checks, with the reasons. */
+    /** Returns all candidates for one name, in order of precedence. */
+List<Candidate> all(String name) { return accepted.values().stream().filter(candidate -> candidate.name().equals(name)).sorted(precedence).toList(); }
+
+/** Returns the files that failed the checks, with the reasons. */
     Map<StoredFile, String> refused() {
         return Map.copyOf(refused);
     }

@@ -1,4 +1,5 @@
 package org.quorate.plugins.local;
+import org.quorate.node.demand.NodeFeatures;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ public final class LocalActivator implements BundleActivator {
         boolean safeMode = Boolean.parseBoolean(context.getProperty("quorate.safe.mode"));
         var manager = new PluginManager(new Deployer(context, home, safeMode), safeMode);
         running = manager;
-        context.registerService(LocalPlugins.class, manager, null);
+        context.registerService(LocalPlugins.class, manager, null); context.registerService(NodeFeatures.Listener.class, manager::bundleChanged, null);
 
         if (Boolean.getBoolean("quorate.starting")) {
             step(context, "installed", _ -> manager.duringBoot(Deployer::builtInsInstalled));

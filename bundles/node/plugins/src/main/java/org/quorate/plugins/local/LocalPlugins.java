@@ -1,4 +1,5 @@
 package org.quorate.plugins.local;
+import java.util.Optional;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -14,17 +15,19 @@ public interface LocalPlugins {
      * Identifies a JAR that has passed the checks.
      *
      * @param sha256 the digest of the file, in lower-case hexadecimal
+     * @param parts describes each bundle of a product; empty for a single bundle
      */
-    record Jar(String name, String version, String sha256) {}
+ record Jar(String name, String version, String sha256, List<String> parts) {}
 
     /**
      * The state of a plugin on this node. State, source and detail are as in {@link org.quorate.plugin.PluginStatus}.
      *
      * @param sha256 the digest of the JAR if the source is {@code cluster}; otherwise empty
+     * @param singletons {@code leading} if its cluster singletons run here, {@code standby} if they do not; empty if it has none
      */
-    record Installed(String name, String version, String sha256, String state, String source, String detail) {}
+ record Installed(String name, String version, String sha256, String state, String source, String detail, String singletons) {}
 
-    /** Checks that a file is a valid bundle, that its signature is acceptable and that it would resolve here. Changes nothing. */
+    /** Checks that a file is a valid bundle or product, that its signature is acceptable and that it would resolve here. Changes nothing. */
     Jar check(Path jar) throws PluginException, InterruptedException;
 
     /**
@@ -35,7 +38,17 @@ public interface LocalPlugins {
      */
     void activate(Path jar) throws PluginException, InterruptedException;
 
-    /** Removes the JAR of a rollout, and restores the bundle from {@code deploy} or the distribution if there is one. Idempotent. */
+    /** Checks that neither another bundle nor the configuration needs the JAR of a rollout. Changes nothing. */
+void checkRemoval(String name) throws PluginException, InterruptedException;
+
+/** Returns from a failed trial to a JAR or to none, even if something uses what only the trial has provided. */
+void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException;
+
+    /**
+     * Removes the JAR of a rollout, and restores the bundle from {@code deploy} or the distribution if there is one. Idempotent.
+     *
+     * @throws PluginException if the JAR is in use, and therefore stays
+     */
     void deactivate(String name) throws PluginException, InterruptedException;
 
     /** Lists the plugins, and the built-in bundles that were replaced or have a fault. Never waits for a change in progress. */

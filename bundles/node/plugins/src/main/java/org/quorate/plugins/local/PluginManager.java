@@ -1,4 +1,6 @@
 package org.quorate.plugins.local;
+import java.util.Optional;
+import org.osgi.framework.BundleContext;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -37,7 +39,7 @@ final class PluginManager implements LocalPlugins {
         void run(Deployer deployer) throws PluginException, IOException, InterruptedException;
     }
 
-    private final Deployer deployer;
+    private final BundleContext context; private final Deployer deployer;
     private final boolean safeMode;
     private final ScheduledThreadPoolExecutor thread = Supervised.executor(Thread.ofPlatform()
             .name("quorate-plugins")
@@ -57,14 +59,15 @@ final class PluginManager implements LocalPlugins {
     PluginManager(Deployer deployer, boolean safeMode) {
         this.deployer = deployer;
         this.safeMode = safeMode;
-        var context = FrameworkUtil.getBundle(PluginManager.class).getBundleContext();
+        this.context = FrameworkUtil.getBundle(PluginManager.class).getBundleContext();
         this.deployWatch = new DeployWatch(
                 Source.DEPLOY.directory(Path.of(context.getProperty("quorate.home"))), this::requestScans);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         context.addBundleListener((SynchronousBundleListener) _ -> bundleChanged());
     }
 
-    private void bundleChanged() {
+    /** Schedules a scan, because the bundles or the features of the node have changed. */
+void bundleChanged() {
         if (started.getCount() == 0) {
             requestScans();
             watchers.forEach(Runnable::run);
@@ -210,8 +213,11 @@ final class PluginManager implements LocalPlugins {
         var checked = new CompletableFuture<PluginJar>();
         change(plugins -> checked.complete(plugins.check(jar)));
         var result = checked.join();
-        return new Jar(result.name(), result.version().toString(), result.sha256());
-    }
+        return new Jar(result.name(), result.version().toString(), result.sha256(), result.parts().stream().map(Object::toString).toList()); }
+
+@Override public void checkRemoval(String name) throws PluginException, InterruptedException { change(plugins -> plugins.checkRemoval(name)); }
+
+@Override public void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException { change(plugins -> plugins.undo(name, jar)); }
 
     @Override
     public void activate(Path jar) throws PluginException, InterruptedException {
@@ -231,10 +237,10 @@ final class PluginManager implements LocalPlugins {
     @Override
     public Runnable watch(Runnable onChange) {
         watchers.add(onChange);
-        var unwatchFaults = PluginFaults.watch(onChange);
+        var unwatchFaults = PluginFaults.watch(onChange); var unwatchSingletons = Singletons.watch(context, onChange);
         return () -> {
             watchers.remove(onChange);
-            unwatchFaults.run();
+            unwatchFaults.run(); unwatchSingletons.run();
         };
     }
 

@@ -1,4 +1,6 @@
 package org.quorate.plugins.local;
+import java.util.stream.Collectors;
+import java.util.Comparator;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -35,7 +37,10 @@ final class Reconciler {
     /** Candidates that are tried again after each change. */
     private final Map<Candidate, String> unresolved = new HashMap<>();
 
-    private final Set<Candidate> logged = new HashSet<>();
+    /** Running products whose parts for a newly enabled feature have failed. */
+private final Map<Candidate, String> incomplete = new HashMap<>();
+
+private final Set<Candidate> logged = new HashSet<>();
 
     Reconciler(JarStore store, Bundles bundles, BuiltIns builtIns, Installer installer) {
         this.store = store;
@@ -44,16 +49,16 @@ final class Reconciler {
         this.installer = installer;
     }
 
-    /** Returns why candidates do not run. */
+    /** Returns why candidates do not run, or run only in part. */
     Map<Candidate, String> problems() {
         var problems = new HashMap<>(unresolved);
-        problems.putAll(failed);
+        problems.putAll(incomplete); problems.putAll(failed);
         return problems;
     }
 
     /** Excludes the candidate that a bundle was installed from. The next run replaces or removes the bundle. */
     void reject(Bundle bundle, String reason) {
-        candidates(Bundles.name(bundle)).stream()
+        candidates(Bundles.pluginName(bundle)).stream()
                 .filter(candidate -> candidate.jar().sha256().equals(Bundles.sha256(bundle)))
                 .forEach(candidate -> fail(candidate, reason));
     }
@@ -95,7 +100,7 @@ final class Reconciler {
     private void apply() throws InterruptedException, IOException {
         var all = store.candidates().values().stream().flatMap(List::stream).toList();
         failed.keySet().retainAll(all);
-        logged.retainAll(all);
+        logged.retainAll(all); incomplete.keySet().retainAll(all);
         boolean changed = true;
         while (changed) {
             unresolved.clear();
@@ -111,10 +116,27 @@ final class Reconciler {
         unresolved.forEach(this::log);
         for (var candidate : all) {
             if (candidate.source() == Source.DEPLOY && isRunning(candidate) && !failed.containsKey(candidate)) {
-                store.saveHealthy(candidate);
-            }
-        }
-    }
+                store.saveHealthy(candidate); }
+if (candidate.jar().isProduct() && isRunning(candidate)) { complete(candidate); } } }
+
+private void complete(Candidate product) throws InterruptedException {
+ var unit = bundles.unit(product.name());
+ var due = Products.absent(product.jar(), unit).stream().filter(Products::isWanted).toList();
+ if (due.isEmpty()) { incomplete.remove(product); }
+ else if (!incomplete.containsKey(product)) {
+  try { installer.add(unit.getFirst(), product.jar(), due); }
+  catch (PluginException e) { incomplete.put(product, String.valueOf(e.getMessage()));
+   LOG.log(Level.ERROR, "product {0} runs without {1}: {2}", product.jar(), due, e.getMessage()); }
+ } }
+
+/** Returns the candidates for a name that are not known to fail, in order of precedence. */
+List<Candidate> usable(String name) {
+ return store.all(name).stream().filter(candidate -> !failed.containsKey(candidate) && outdated(candidate.jar(), candidate.source()).isEmpty()).toList(); }
+
+/** Returns how a JAR replaces a working version. A new major version of a product may drop services. */
+Installer.Mode upgrade(PluginJar jar) {
+ boolean major = bundles.current(jar.name()).filter(old -> old.getVersion().getMajor() == jar.version().getMajor()).isEmpty();
+ return jar.isProduct() && major ? Installer.Mode.REDUCE : Installer.Mode.UPDATE; }
 
     /** Replaces the bundle of one name after {@link #reject}. */
     void replace(String name) throws InterruptedException, IOException {
@@ -123,25 +145,20 @@ final class Reconciler {
         }
     }
 
-    /** Transports come first, because the ring may be waiting for one. */
+    /** Transports come first, because the ring may be waiting for one. Products precede the single plugins that they may contain. */
     private List<String> names() {
-        var names = new LinkedHashSet<String>();
-        var candidates = store.candidates();
-        candidates.forEach((name, all) -> {
-            if (all.getFirst().jar().importsPackage("org.quorate.spi.transport")) {
-                names.add(name);
-            }
-        });
-        names.addAll(candidates.keySet());
+        var names = store.candidates().values().stream().map(all -> all.getFirst().jar())
+.sorted(Comparator.comparing((PluginJar jar) -> !jar.importsPackage("org.quorate.spi.transport")).thenComparing(jar -> !jar.isProduct()))
+.map(PluginJar::name).collect(Collectors.toCollection(LinkedHashSet::new));
         names.addAll(builtIns.replaced());
-        bundles.all().stream().filter(Bundles::isManaged).map(Bundles::name).forEach(names::add);
+        bundles.all().stream().filter(Bundles::isManaged).map(Bundles::pluginName).forEach(names::add);
         return List.copyOf(names);
     }
 
     /** Tries the candidates that precede the running one, and returns whether one was installed. */
     private boolean update(String name) throws InterruptedException, IOException {
         for (var next = next(name); next.isPresent(); next = next(name)) {
-            if (install(List.of(next.get()), isWanted(name) ? Installer.Mode.UPDATE : Installer.Mode.FALLBACK)) {
+            if (install(List.of(next.get()), isWanted(name) ? upgrade(next.get().jar()) : Installer.Mode.FALLBACK)) {
                 return true;
             }
         }
@@ -150,7 +167,7 @@ final class Reconciler {
 
     /** Removes a bundle that has lost its candidate, and returns whether the framework has changed. */
     private boolean fallBack(String name) throws InterruptedException {
-        var before = bundles.current(name);
+        var before = bundles.unit(name);
         if (isWanted(name) || (before.isEmpty() && builtIns.find(name).isEmpty())) {
             return false;
         }
@@ -159,7 +176,7 @@ final class Reconciler {
         } catch (PluginException e) {
             LOG.log(Level.ERROR, "plugin {0} cannot be removed: {1}", name, e.getMessage());
         }
-        return !bundles.current(name).equals(before);
+        return !bundles.unit(name).equals(before);
     }
 
     /** Returns whether a bundle of this name is installed, and is built in or has a candidate. */
@@ -176,7 +193,7 @@ final class Reconciler {
             if (failed.containsKey(candidate) || unresolved.containsKey(candidate)) {
                 continue;
             }
-            if (isRunning(candidate) || builtIns.isUnused(name)) {
+            if (isRunning(candidate) || builtIns.isUnused(name) || Products.owner(name, bundles.all()).isPresent()) {
                 break;
             }
             var outdated = outdated(candidate.jar(), candidate.source());
@@ -256,7 +273,7 @@ final class Reconciler {
         return store.candidates().getOrDefault(name, List.of());
     }
 
-    private boolean isRunning(Candidate candidate) {
+    boolean isRunning(Candidate candidate) {
         return bundles.current(candidate.name())
                 .map(Bundles::sha256)
                 .equals(Optional.of(candidate.jar().sha256()));

@@ -1,4 +1,5 @@
 package org.quorate.plugins.local;
+import java.util.LinkedHashMap;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -42,19 +43,16 @@ final class Wiring {
         context.registerService(ResolverHookFactory.class, _ -> rules, null);
     }
 
-    /** Resolves hidden bundles without affecting those in use. Returns the reason for each one that does not resolve. */
-    Map<Bundle, String> resolveOnTrial(Collection<Bundle> successors) {
-        rules.onTrial(successors);
+    /** Resolves hidden bundles without affecting those in use. Returns the reason for each one that does not resolve, causes first. */
+    Map<Bundle, String> resolveOnTrial(Collection<Bundle> successors, Collection<Bundle> old) { rules.onTrial(successors, old);
         try {
             framework.resolveBundles(successors);
-            var unresolved = new HashMap<Bundle, String>();
+            var unresolved = new LinkedHashMap<Bundle, String>();
             for (var bundle : successors) {
                 var missing = bundle.getState() == Bundle.INSTALLED ? missing(bundle) : Optional.<String>empty();
                 if (missing.isPresent()) {
-                    unresolved.put(
-                            bundle,
-                            "it requires " + missing.get() + ", which no bundle provides;"
-                                    + " install a bundle that does, or use a version that was built for this release");
+                    unresolved.putFirst( bundle, "it requires " + missing.get() + ", which no bundle provides;"
+                                    + " enable the feature that does, install the provider and its users in one product archive," + " or use a version that was built for this release");
                 } else if (bundle.getState() == Bundle.INSTALLED && !Bundles.isFragment(bundle)) {
                     // A fragment resolves only when its host is refreshed.
                     unresolved.put(
@@ -65,7 +63,7 @@ final class Wiring {
             }
             return unresolved;
         } finally {
-            rules.onTrial(List.of());
+            rules.onTrial(List.of(), List.of());
         }
     }
 
@@ -92,8 +90,7 @@ final class Wiring {
                     .map(bundle -> bundle.adapt(BundleRevision.class))
                     .filter(Objects::nonNull)
                     .flatMap(revision -> revision.getDeclaredCapabilities(HostNamespace.HOST_NAMESPACE).stream())
-                    .filter(requirement::matches)
-                    .map(capability -> capability.getRevision().getBundle());
+                    .filter(requirement::matches).map(capability -> capability.getRevision().getBundle()).filter(host -> WiringRules.isVisible(requirement, host));
         }
         return framework.findProviders(requirement).stream()
                 .map(capability -> capability.getRevision().getBundle());
@@ -150,17 +147,17 @@ final class Wiring {
                 : wires.stream().filter(wire -> !WiringRules.isOptional(wire.getRequirement()));
     }
 
-    /** Describes a requirement on one replaced bundle that nothing would satisfy after an exchange. */
-    Optional<String> brokenRequirement(Bundle replaced, Collection<Bundle> old, Collection<Bundle> successors) {
-        return mandatoryWires(replaced)
+    /** Describes a requirement on replaced bundles that nothing would satisfy after an exchange. */
+    Optional<String> brokenRequirement(Collection<Bundle> replaced, Collection<Bundle> old, Collection<Bundle> successors) {
+        return replaced.stream().flatMap(Wiring::mandatoryWires)
                 .filter(wire -> !old.contains(wire.getRequirer().getBundle())
                         && bundles.all().contains(wire.getRequirer().getBundle()))
-                .filter(wire -> providers(wire.getRequirement())
+                .filter(wire -> providers(wire.getRequirement()).filter(provider -> WiringRules.isVisible(wire.getRequirement(), provider))
                         .noneMatch(provider -> successors.contains(provider)
                                 || (!old.contains(provider) && bundles.all().contains(provider))))
                 .findFirst()
                 .map(wire ->
-                        Bundles.name(wire.getRequirer().getBundle()) + " requires " + describe(wire.getRequirement()));
+                        Bundles.pluginName(wire.getRequirer().getBundle()) + " requires " + describe(wire.getRequirement()));
     }
 
     /** Wires stopped bundles again. */

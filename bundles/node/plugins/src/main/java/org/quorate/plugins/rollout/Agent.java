@@ -26,8 +26,8 @@ public final class Agent {
     /** Catches up with the cluster file system, which needs a working ring and quorum. */
     public record Sync() implements Action {}
 
-    /** Checks whether the node would accept a JAR. */
-    public record Check(String name, Artifact jar) implements Action {}
+    /** Checks whether the node would accept a JAR, or the removal of a plugin. */
+ public record Check(String name, Optional<Artifact> target) implements Action {}
 
     /** Durably marks a plugin as unconfirmed, and then activates the trial's target. */
     public record Try(Trial trial) implements Action {}
@@ -151,12 +151,8 @@ public final class Agent {
             return Optional.empty();
         }
         if (answer.stage() == Answer.Stage.WAITING) {
-            if (current.target().isPresent()) {
-                return current.target()
-                        .filter(jar -> view.own().jars().contains(jar.sha256()))
-                        .map(jar -> new Check(current.name(), jar));
-            }
-            answer(Answer.Stage.CHECKED, "");
+            boolean received = current.target().stream().allMatch(jar -> view.own().jars().contains(jar.sha256()));
+return received ? Optional.of(new Check(current.name(), current.target())) : Optional.empty();
         }
         if (answer.stage() == Answer.Stage.CHECKED && current.update().contains(view.self())) {
             return Optional.of(new Try(current));
@@ -174,7 +170,7 @@ public final class Agent {
                 .ifPresent(current -> names.remove(current.name()));
         var due = new ArrayList<Action>();
         for (var name : names) {
-            var target = Optional.ofNullable(committed.get(name)).map(Entry::current);
+            var target = Optional.ofNullable(committed.get(name)).flatMap(entry -> entry.target(view.self()));
             var digest = Artifact.digestOf(target);
             boolean differs = unconfirmed.contains(name) || !own.digest(name).equals(digest);
             var failure = failures.computeIfPresent(

@@ -1,4 +1,6 @@
 package org.quorate.plugins.rollout;
+import java.util.Map;
+import java.util.Objects;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,18 @@ public final class Coordinator {
     /** How long an updated node must stay healthy before the next step. */
     static final long SETTLE_MILLIS = 1_000;
 
-    private static final int PROGRESS_PERCENT = 20;
+    /** How long the cluster may be without a leader that runs the singletons. */
+static final long LEADER_MILLIS = 45_000;
+
+private static final int PROGRESS_PERCENT = 20;
+
+/**
+     * What to roll out.
+     *
+     * @param product whether the new JAR is known to be a product archive
+     * @param dryRun whether to stop after the checks
+     */
+public record Request(String user, Change change, boolean product, boolean dryRun) {}
 
     /** The phases, in order. */
     public enum Phase {
@@ -31,7 +44,9 @@ public final class Coordinator {
         UPDATE,
         /** That participant is healthy, and must remain so. */
         SETTLE,
-        /** The caller must write the change to the cluster file system and report the outcome. */
+        /** All nodes are updated, and the leader must activate the cluster singletons. */
+SINGLETONS,
+/** The caller must write the change to the cluster file system and report the outcome. */
         COMMIT,
         /** The updated nodes return to the committed version, in reverse order. */
         RESTORE,
@@ -40,7 +55,7 @@ public final class Coordinator {
     }
 
     private final String id;
-    private final String user;
+    private final Request request;
     private final Change change;
     private final Consumer<String> progress;
     private final List<Integer> participants = new ArrayList<>();
@@ -49,17 +64,16 @@ public final class Coordinator {
     private final List<String> skipped = new ArrayList<>();
     private final List<String> notRestored = new ArrayList<>();
 
-    private Set<Integer> ring = Set.of();
+    private Set<Integer> ring = Set.of(); private ClusterHealth health;
     private Phase phase = Phase.GATHER;
     private long since;
     private int reportedPercent;
     private String failure = "";
 
     /** Starts a rollout, with an id that no other rollout has. */
-    public Coordinator(String id, String user, Change change, long now, Consumer<String> progress) {
+    public Coordinator(String id, Request request, long now, Consumer<String> progress) {
         this.id = id;
-        this.user = user;
-        this.change = change;
+        this.request = request; this.change = request.change(); this.health = new ClusterHealth(change, Map.of());
         this.since = now;
         this.progress = progress;
     }
@@ -73,7 +87,7 @@ public final class Coordinator {
     public Optional<Trial> trial() {
         return phase == Phase.GATHER || phase == Phase.DONE
                 ? Optional.empty()
-                : Optional.of(new Trial(id, user, change.name(), change.target(), update, restore));
+                : Optional.of(new Trial(id, request.user(), change.name(), change.target(), update, restore));
     }
 
     /** Returns why the rollout failed and what state it left; meaningful when it is done. */
@@ -85,7 +99,7 @@ public final class Coordinator {
     public void step(long now, ClusterView view) {
         switch (phase) {
             case GATHER -> gather(now, view);
-            case CHECK, UPDATE, SETTLE ->
+            case CHECK, UPDATE, SETTLE, SINGLETONS ->
                 problem(view).ifPresentOrElse(problem -> fail(now, view, problem), () -> advance(now, view));
             case RESTORE -> awaitRestore(now, view);
             case COMMIT, DONE -> {}
@@ -99,10 +113,11 @@ public final class Coordinator {
                 + change.target()
                         .map(jar -> " " + jar.version() + " is active on ")
                         .orElse(" was removed from ")
-                + participants.size()
-                + (participants.size() == 1 ? " node" : " nodes")
+                + update.size() + (update.size() == 1 ? " node" : " nodes")
                 + (skipped.isEmpty() ? "" : "; not updated yet: " + String.join(", ", skipped)));
-    }
+if (change.isCanary()) { progress.accept("to update the other nodes, install it again without --nodes; to end the canary, run plugin:rollback " + change.name()); } }
+
+private List<Integer> targets() { return participants.stream().filter(change::covers).toList(); }
 
     /** Reports that the change was not written and never will be. */
     public void commitRefused(long now, ClusterView view, String reason) {
@@ -129,7 +144,7 @@ public final class Coordinator {
         ring = Set.copyOf(view.ring());
         var nodes = new TreeSet<>(ring);
         nodes.addAll(view.names().keySet());
-        nodes.remove(view.self());
+        nodes.remove(view.self()); nodes.removeIf(node -> !change.covers(node) && view.obstacle(node).isPresent());
         for (int node : nodes) {
             view.obstacle(node)
                     .ifPresentOrElse(
@@ -141,7 +156,12 @@ public final class Coordinator {
                             () -> participants.add(node));
         }
         participants.add(view.self()); // last, because the update may end the operator's session
-        progress.accept("checking "
+        var outdated = participants.stream().filter(node -> !Objects.requireNonNull(view.reports().get(node)).supportsProducts()).toList();
+if ((request.product() || change.isCanary()) && !outdated.isEmpty()) {
+ fail(now, view, "release 0.2.0 supports neither products nor --nodes; upgrade " + names(view, outdated) + " first"); return; }
+if (targets().isEmpty()) { fail(now, view, "none of the canaries can take part; name another node"); return; }
+health = new ClusterHealth(change, Map.copyOf(view.reports()));
+progress.accept("checking "
                 + change.target()
                         .map(jar -> change.name() + " " + jar.version())
                         .orElse("the removal of " + change.name())
@@ -179,22 +199,15 @@ public final class Coordinator {
             return Optional.of(report.answer().problem());
         }
         if (stage(view, node) != Answer.Stage.HEALTHY) {
-            boolean wasHealthy = update.contains(node) && (phase == Phase.SETTLE || node != update.getLast());
+            boolean wasHealthy = update.contains(node) && (phase != Phase.UPDATE || node != update.getLast());
             return wasHealthy ? Optional.of("the plugin manager restarted") : Optional.empty();
         }
-        if (!report.digest(change.name()).equals(Artifact.digestOf(change.target()))) {
-            return Optional.of("the plugin was replaced during the rollout");
-        }
-        return report.plugin(change.name())
-                .filter(plugin -> change.target().isPresent() && !plugin.state().equals("active"))
-                .map(plugin ->
-                        "the plugin is " + plugin.state() + (plugin.detail().isEmpty() ? "" : ": " + plugin.detail()));
-    }
+        return health.problem(node, report); }
 
     private void advance(long now, ClusterView view) {
         if (phase == Phase.CHECK) {
             awaitChecks(now, view);
-        } else if (phase == Phase.SETTLE) {
+        } else if (phase == Phase.SINGLETONS) { awaitSingletons(now, view); } else if (phase == Phase.SETTLE) {
             if (now - since >= SETTLE_MILLIS) {
                 progress.accept(view.name(update.getLast()) + ": healthy");
                 updateNext(now, view);
@@ -213,7 +226,7 @@ public final class Coordinator {
         var waiting = participants.stream()
                 .filter(node -> stage(view, node) != Answer.Stage.CHECKED)
                 .toList();
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() && request.dryRun()) { describe(view); phase = Phase.DONE; } else if (waiting.isEmpty()) {
             updateNext(now, view);
         } else if (change.target()
                 .filter(jar -> view.holders(jar.sha256()).isEmpty())
@@ -234,14 +247,26 @@ public final class Coordinator {
         }
     }
 
-    private void updateNext(long now, ClusterView view) {
-        if (update.size() == participants.size()) {
-            enter(Phase.COMMIT, now);
+    private void describe(ClusterView view) {
+ for (int node : targets()) {
+  var running = Optional.ofNullable(view.reports().get(node)).flatMap(report -> report.plugin(change.name())).map(PluginState::version);
+  progress.accept(view.name(node) + ": would change from " + running.orElse("none") + " to " + change.target().map(Artifact::version).orElse("none")); }
+ progress.accept("dry run: the checks passed, and nothing was changed"); }
+
+private void awaitSingletons(long now, ClusterView view) {
+ var leaderless = health.leaderless(view, update);
+ if (!leaderless.isEmpty() && now - since <= LEADER_MILLIS) { return; }
+ var stuck = leaderless.stream().filter(name -> ClusterHealth.isStandbyEverywhere(view, name)).findFirst();
+ if (stuck.isPresent()) { fail(now, view, "no node activated the singletons of " + stuck.get() + " within " + LEADER_MILLIS / 1000 + " s"); return; }
+ if (ClusterHealth.lacksLeader(view, change.name(), update, update)) { progress.accept("warning: its singletons were not tested, because no updated node is known to be the leader"); }
+ enter(Phase.COMMIT, now); }
+
+private void updateNext(long now, ClusterView view) { var targets = targets(); if (update.size() == targets.size()) { enter(Phase.SINGLETONS, now);
             return;
         }
-        update.add(participants.get(update.size()));
+        update.add(targets.get(update.size()));
         progress.accept(
-                view.name(update.getLast()) + ": updating (" + update.size() + " of " + participants.size() + ")");
+                view.name(update.getLast()) + ": updating (" + update.size() + " of " + targets.size() + ")");
         enter(Phase.UPDATE, now);
     }
 

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param failures for each plugin whose committed version could not be applied, the reason
  * @param trial the rollout that this node coordinates
  * @param receivedPercent how much of the current trial's JAR the node has
+ * @param supportsProducts false for release 0.2.0, which knows neither products nor canaries
  */
 public record Report(
         boolean safeMode,
@@ -21,7 +22,7 @@ public record Report(
         Map<String, String> failures,
         Optional<Trial> trial,
         Answer answer,
-        int receivedPercent) {
+        int receivedPercent, boolean supportsProducts) {
     /** Copies the collections. */
     public Report {
         plugins = List.copyOf(plugins);

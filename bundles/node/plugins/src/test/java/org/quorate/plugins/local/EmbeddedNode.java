@@ -1,4 +1,5 @@
 package org.quorate.plugins.local;
+import org.quorate.node.demand.NodeFeatures;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ final class EmbeddedNode {
                 "org.quorate.*",
                 Constants.FRAMEWORK_BUNDLE_PARENT,
                 Constants.FRAMEWORK_BUNDLE_PARENT_FRAMEWORK,
-                "felix.service.urlhandlers",
+                NodeFeatures.KNOWN, "core,rest", "felix.service.urlhandlers",
                 "false"));
         felix.start();
         var builtIns = new ArrayList<Bundle>();

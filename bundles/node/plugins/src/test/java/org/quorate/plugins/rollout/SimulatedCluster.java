@@ -33,6 +33,8 @@ final class SimulatedCluster {
     /** The probability that an action or a commit fails. */
     double failureRate;
 
+boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
+
     private long now = -100_000;
     private int rollouts;
 
@@ -46,7 +48,7 @@ final class SimulatedCluster {
         boolean up = true;
         boolean connected = true;
         boolean safeMode;
-        boolean hasManager = true;
+        boolean hasManager = true; boolean supportsProducts = true;
 
         /** Versions that this node refuses in the check, cannot start, runs with a fault, or that block its ring. */
         String refuses = "", cannotStart = "", faultyWith = "", stallsWith = "";
@@ -84,9 +86,7 @@ final class SimulatedCluster {
                             PLUGIN,
                             jar.version(),
                             jar.sha256(),
-                            jar.version().equals(faultyWith) ? "faulty" : "active",
-                            "cluster",
-                            ""))
+                            jar.version().equals(faultyWith) || (id == leader && jar.version().equals(failsAsLeader)) ? "faulty" : "active", "cluster", "", !hasSingleton ? "" : id == leader ? "leading" : "standby"))
                     .stream()
                     .toList();
             return new Report(
@@ -95,8 +95,7 @@ final class SimulatedCluster {
                     jars,
                     agent.failures(),
                     Optional.ofNullable(coordinator).flatMap(Coordinator::trial),
-                    agent.answer(),
-                    0);
+                    agent.answer(), 0, supportsProducts);
         }
 
         private ClusterView view() {
@@ -163,7 +162,7 @@ final class SimulatedCluster {
                     replica = works ? committed : replica;
                     yield works;
                 }
-                case Agent.Check check -> !check.jar().version().equals(refuses);
+                case Agent.Check check -> !check.target().map(Artifact::version).orElse("none").equals(refuses);
                 case Agent.Try(var trial) -> activate(trial.target());
                 case Agent.Converge converge -> {
                     boolean done = activate(converge.target());
@@ -210,14 +209,14 @@ final class SimulatedCluster {
         void begin(Change wanted) {
             if (up && coordinator == null) {
                 change = wanted;
-                coordinator = new Coordinator("r" + ++rollouts, "root@pam", wanted, now, progress::add);
+                coordinator = new Coordinator("r" + ++rollouts, new Coordinator.Request("root@pam", wanted, false, dryRun), now, progress::add);
             }
         }
 
-        void install(int version) {
+        void install(int version, Integer... canaries) {
             var jar = new Artifact("v" + version, "%064x".formatted(version), 1);
             jars.add(jar.sha256());
-            begin(Change.install(PLUGIN, entry(), jar));
+            begin(Change.install(PLUGIN, entry(), jar, Set.of(canaries)));
             if (coordinator != null) {
                 pinned.put(id, jar.sha256());
             }

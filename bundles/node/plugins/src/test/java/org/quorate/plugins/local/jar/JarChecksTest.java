@@ -1,4 +1,5 @@
 package org.quorate.plugins.local.jar;
+import org.quorate.plugins.local.Archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,8 +65,12 @@ class JarChecksTest {
                         .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(signed))));
     }
 
-    @Test
-    void refusesEveryTruncation() throws Exception {
+    @Test void theSignatureOfAProductCoversItsUnsignedBundles() throws Exception {
+var archive = new Archive(directory, "acme", "1").with("library", "1").write();
+assertRefused(archive, trust("ca"), "not signed");
+assertThat(JarChecks.read(sign("vendor", archive), trust("ca")).parts()).hasSize(1); }
+
+@Test void refusesEveryTruncation() throws Exception {
         var content = Files.readAllBytes(unsigned);
         for (int length = 0; length < content.length; length += 7) {
             assertRefused(
@@ -162,10 +167,11 @@ class JarChecksTest {
                 "-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n"));
     }
 
-    private static Path sign(String alias) throws Exception {
+    private static Path sign(String alias) throws Exception { return sign(alias, unsigned); }
+
+private static Path sign(String alias, Path source) throws Exception {
         var key = (KeyStore.PrivateKeyEntry) keys.getEntry(alias, new KeyStore.PasswordProtection(PASSWORD));
-        var file = directory.resolve(alias + ".jar");
-        try (var in = new ZipFile(unsigned.toFile());
+        var file = directory.resolve(alias + "-" + source.getFileName()); try (var in = new ZipFile(source.toFile());
                 var out = Files.newOutputStream(file)) {
             new JarSigner.Builder(key).build().sign(in, out);
         }

@@ -1,4 +1,7 @@
 package org.quorate.node.runtime.feature;
+import java.util.Map;
+import org.quorate.support.ProductPart;
+import java.util.TreeMap;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,9 +79,18 @@ public record FeatureBundles(BundleContext context) {
     List<Bundle> installed(List<Jar> jars) {
         var names = jars.stream().map(Jar::symbolicName).toList();
         return Arrays.stream(context.getBundles())
-                .filter(bundle -> names.contains(String.valueOf(bundle.getSymbolicName())))
-                .toList();
-    }
+                .filter(bundle -> names.contains(String.valueOf(bundle.getSymbolicName())) && ProductPart.at(bundle.getLocation()).isEmpty()).toList(); }
+
+/** Returns the bundles of products that need more than these features. */
+List<Bundle> partsBeyond(Set<String> features) {
+ return Arrays.stream(context.getBundles()).filter(bundle -> ProductPart.at(bundle.getLocation()).filter(part -> !features.containsAll(part.features())).isPresent()).toList(); }
+
+/** Returns the bundles that represent the installed products, by name. */
+Map<String, Bundle> products() {
+ var products = new TreeMap<String, Bundle>();
+ Arrays.stream(context.getBundles()).filter(bundle -> bundle.getHeaders("").get(ProductPart.HEADER) != null)
+  .forEach(head -> products.putIfAbsent(head.getSymbolicName(), head));
+ return products; }
 
     /** Stops and uninstalls the bundles, and waits until the framework has released their classes. */
     void remove(List<Bundle> bundles) throws BundleException, InterruptedException {

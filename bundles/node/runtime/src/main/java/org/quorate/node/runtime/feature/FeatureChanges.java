@@ -1,4 +1,6 @@
 package org.quorate.node.runtime.feature;
+import org.quorate.support.ProductPart;
+import org.quorate.node.demand.NodeFeatures;
 
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -66,7 +68,7 @@ final class FeatureChanges {
         var after = selection.removing(before, names);
         var jars = onlyIn(selection.index(), before, after);
         jars.removeAll(selection.passiveJars());
-        var leaving = bundles.installed(jars);
+        var leaving = new ArrayList<>(bundles.installed(jars)); leaving.addAll(bundles.partsBeyond(after));
         for (var subsystem : Subsystem.values()) {
             if (before.contains(subsystem.feature()) && !after.contains(subsystem.feature())) {
                 var reason = demands.usage(subsystem);
@@ -117,7 +119,7 @@ final class FeatureChanges {
         return users.stream()
                 .filter(user -> !leaving.contains(user) && user.getState() != Bundle.UNINSTALLED)
                 .findFirst()
-                .map(user -> user.getSymbolicName() + " uses " + name + "; remove that plugin, see plugin:list");
+                .map(user -> ProductPart.at(user.getLocation()).map(ProductPart::product).orElse(user.getSymbolicName()) + " uses " + name + "; remove that plugin, see plugin:list");
     }
 
     private Optional<String> ask(ServiceReference<?> service) {
@@ -136,7 +138,7 @@ final class FeatureChanges {
 
     private void record(Set<String> features) {
         FeatureBundles.setRunning(features);
-        onChange.run();
+        onChange.run(); demands.find(NodeFeatures.Listener.class).ifPresent(NodeFeatures.Listener::featuresChanged);
         System.getLogger(FeatureChanges.class.getName()).log(Level.INFO, "features: {0}", String.join(", ", features));
     }
 

@@ -1,4 +1,6 @@
 package org.quorate.node.runtime.feature;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.Constants;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +30,7 @@ import org.quorate.spi.rest.Field;
 /** Lists, enables and disables the features of this node. */
 @Component
 public final class FeatureOperations implements OperationProvider {
-    private final FeatureChanges changes;
+    private final FeatureChanges changes; private final FeatureBundles bundles;
 
     /** A feature. Its state is {@code enabled}, {@code disabled}, or {@code unavailable} with the options of this node. */
     public record FeatureState(String name, String state, List<String> requires, String description) {}
@@ -37,10 +39,10 @@ public final class FeatureOperations implements OperationProvider {
     @Activate
     public FeatureOperations(
             BundleContext context, @Reference Demands demands, @Reference StartAnnouncement announcement) {
-        this.changes = new FeatureChanges(context, demands, announcement::publish);
+        this.bundles = new FeatureBundles(context); this.changes = new FeatureChanges(context, demands, announcement::publish);
     }
 
-    @Operation("List the features and their state on this node.")
+    @Operation("List the features and products, and their state on this node.")
     @Command("feature list")
     @ReadOnly
     public ProgramResult list() throws FeatureException {
@@ -55,7 +57,13 @@ public final class FeatureOperations implements OperationProvider {
             states.add(new FeatureState(name, state, feature.requires(), feature.description()));
             table.row(name, state, String.join(",", feature.requires()), feature.description());
         }
-        return ProgramResult.of(ProgramResult.OK, table.toString(), states);
+        bundles.products().forEach((name, head) -> {
+ var state = head.getState() == Bundle.ACTIVE ? "enabled" : "disabled";
+ var description = (head.getHeaders("").get(Constants.BUNDLE_DESCRIPTION) + " (product " + head.getVersion() + ")").strip();
+ states.add(new FeatureState(name, state, List.of("plugins"), description));
+ table.row(name, state, "plugins", description);
+});
+return ProgramResult.of(ProgramResult.OK, table.toString(), states);
     }
 
     @Operation("Enable features and those that they require on this node, now and at each start.")
@@ -72,8 +80,9 @@ public final class FeatureOperations implements OperationProvider {
         return change("disable", () -> changes.disable(names(feature)));
     }
 
-    private static List<String> names(List<String> arguments) {
-        return Arrays.asList(String.join(",", arguments).split(",", -1));
+    private List<String> names(List<String> arguments) throws FeatureException { var names = Arrays.asList(String.join(",", arguments).split(",", -1));
+for (var name : names) { if (bundles.products().containsKey(name)) { throw new FeatureException(name + " is a product; change it with plugin:install or plugin:remove"); } }
+return names;
     }
 
     private static ProgramResult change(String verb, Callable<Set<String>> change) throws CommandFailedException {

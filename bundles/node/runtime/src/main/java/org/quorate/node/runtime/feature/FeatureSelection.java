@@ -1,4 +1,5 @@
 package org.quorate.node.runtime.feature;
+import org.quorate.node.demand.NodeFeatures;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public record FeatureSelection(
                 String.join(",", requested),
                 OPTIONS,
                 String.join(",", options),
-                "quorate.bundles",
+                NodeFeatures.KNOWN, String.join(",", index.features().keySet()), "quorate.bundles",
                 String.join(",", names));
     }
 
