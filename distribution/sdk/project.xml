@@ -4,9 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>__group__</groupId>
   <artifactId>__name__</artifactId>
-  <version>1.0.0</version>
-
-  <properties>
+__head__
     <!-- The Quorate installation. It provides the SDK, and the nodes that tests start. -->
     <quorate.distribution>__distribution__</quorate.distribution>
     <quorate.version>@quorate@</quorate.version>

@@ -1,5 +1,4 @@
 package org.quorate.cli;
-import org.quorate.cli.plugin.IndexCommand;
 
 import java.io.PrintStream;
 import java.util.Arrays;
@@ -10,6 +9,7 @@ import org.quorate.cli.api.PveumProgram;
 import org.quorate.cli.client.CorosyncTool;
 import org.quorate.cli.client.PvecmProgram;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.plugin.IndexCommand;
 import org.quorate.cli.plugin.NewCommand;
 import org.quorate.cli.pve.PveProgram;
 import org.quorate.cli.tree.NounProgram;
@@ -82,7 +82,11 @@ public final class Main {
     private static int run(String command, List<String> rest) throws StartException {
         var name = "quorate " + command;
         var verb = rest.isEmpty() || rest.getFirst().startsWith("-") ? "" : rest.getFirst();
-        if (command.equals("plugin") && (verb.equals("new") || verb.equals("index"))) { return Commands.run(name + " " + verb, verb.equals("new") ? new NewCommand() : new IndexCommand(), rest.subList(1, rest.size()));
+        if (command.equals("plugin") && (verb.equals("new") || verb.equals("index"))) {
+            return Commands.run(
+                    name + " " + verb,
+                    verb.equals("new") ? new NewCommand() : new IndexCommand(),
+                    rest.subList(1, rest.size()));
         }
         boolean hasVerbs = CommandCatalog.WITH_VERBS.contains(command);
         if (PveProgram.NAMES.contains(command) || !CommandCatalog.isLocal(command) || (hasVerbs && !verb.isEmpty())) {

@@ -43,10 +43,17 @@ public final class LimitedInput extends InputStream {
 
     /** Reads a whole file as UTF-8, without a leading byte order mark. */
     public static String text(Path file) throws IOException {
-try (var in = Files.newInputStream(file)) { return text(in); } }
+        try (var in = Files.newInputStream(file)) {
+            return text(in);
+        }
+    }
 
-/** Reads the rest of a stream as UTF-8, without a leading byte order mark. */
-public static String text(InputStream in) throws IOException { try { var text = UTF_8.newDecoder().decode(ByteBuffer.wrap(new LimitedInput(in).readAllBytes())).toString();
+    /** Reads the rest of a stream as UTF-8, without a leading byte order mark. */
+    public static String text(InputStream in) throws IOException {
+        try {
+            var text = UTF_8.newDecoder()
+                    .decode(ByteBuffer.wrap(new LimitedInput(in).readAllBytes()))
+                    .toString();
             return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             throw new IOException("not valid UTF-8", e);

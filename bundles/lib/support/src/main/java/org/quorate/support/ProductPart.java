@@ -1,7 +1,8 @@
 package org.quorate.support;
+
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Identifies an installed bundle as a part of a product. It is stored in the bundle's location, because the JAR file must stay unchanged.
@@ -23,7 +24,9 @@ public record ProductPart(String head, String product, int index, List<String> f
         if (!match.matches()) {
             return Optional.empty();
         }
-        var features = match.group(4).isEmpty() ? List.<String>of() : List.of(match.group(4).split(",", -1));
+        var features = match.group(4).isEmpty()
+                ? List.<String>of()
+                : List.of(match.group(4).split(",", -1));
         return Optional.of(new ProductPart(match.group(1), match.group(2), Integer.parseInt(match.group(3)), features));
     }
 

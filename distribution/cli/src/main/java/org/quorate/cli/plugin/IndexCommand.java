@@ -1,15 +1,15 @@
 package org.quorate.cli.plugin;
-import java.util.Map;
-import org.quorate.cli.options.JsonOption;
-import org.quorate.input.IoErrors;
-import org.quorate.support.DurableFiles;
-import java.util.concurrent.Callable;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import org.quorate.plugins.repository.RepositoryIndex;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.quorate.cli.options.JsonOption;
+import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.plugin.PluginException;
-
+import org.quorate.plugins.repository.RepositoryIndex;
+import org.quorate.support.DurableFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,7 +35,9 @@ public final class IndexCommand implements Callable<Integer> {
             }
             DurableFiles.write(index, out -> RepositoryIndex.write(resources, out));
             var plugins = resources.stream().map(Object::toString).toList();
-            output.print("Wrote " + index + " with " + String.join(", ", plugins) + ".", Map.of("index", index.toString(), "plugins", plugins));
+            output.print(
+                    "Wrote " + index + " with " + String.join(", ", plugins) + ".",
+                    Map.of("index", index.toString(), "plugins", plugins));
             return 0;
         } catch (IOException e) {
             throw StartException.environment("cannot write " + index + ": " + IoErrors.describe(e));

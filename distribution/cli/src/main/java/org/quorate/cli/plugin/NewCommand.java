@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         header = "Create a Maven project for a plugin.",
         description = "The project contains a working example and its tests. Build it with 'mvn verify' on JDK 25.")
 public final class NewCommand implements Callable<Integer> {
-    private static final List<String> KINDS = List.of("fence", "transport", "command", "rest", "runtime");
+    private static final List<String> KINDS = List.of("fence", "transport", "command", "rest", "runtime", "product");
 
     @Mixin
     private JsonOption output = new JsonOption();
@@ -32,7 +32,7 @@ public final class NewCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "KIND",
             completionCandidates = Kinds.class,
-            description = "The extension point: ${COMPLETION-CANDIDATES}.")
+            description = "The template:  ${COMPLETION-CANDIDATES}.")
     private String kind = "";
 
     @Parameters(index = "1", paramLabel = "DIR", description = "A new or empty directory.")
@@ -68,7 +68,7 @@ public final class NewCommand implements Callable<Integer> {
             throw StartException.environment("cannot create the project in " + directory + ": " + IoErrors.describe(e));
         }
         output.print(
-                "Created a " + kind + " plugin in " + directory + ".",
+                "Created a " + kind + (kind.equals("product") ? "" : " plugin") + " in " + directory + ".",
                 Map.of("kind", kind, "directory", directory.toString()));
         output.printText("Run 'mvn verify' there with JDK 25. README.md describes how to deploy it.");
         return 0;

@@ -30,20 +30,29 @@ final class ProjectTemplate {
         var own = templates.resolve(kind);
         var template = new ProjectTemplate();
         template.values.putAll(Map.of(
-                "group", names.group(),
-                "name", names.name(),
-                "word", names.word(),
-                "Name", names.classPrefix(),
-                "package", names.javaPackage(),
+                "group",
+                names.group(),
+                "name",
+                names.name(),
+                "word",
+                names.word(),
+                "path",
+                names.javaPackage().replace('.', '/'),
+                "Name",
+                names.classPrefix(),
+                "package",
+                names.javaPackage(),
                 "distribution",
-                        home.toString()
-                                .replace("&", "&amp;")
-                                .replace("<", "&lt;")
-                                .replace(">", "&gt;")));
+                home.toString().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")));
         try {
             template.values.put(
                     "dependencies",
                     Files.readString(own.resolve("dependencies.xml")).stripTrailing());
+            boolean modular = Files.isDirectory(own.resolve("modules"));
+            template.values.put(
+                    "head",
+                    Files.readString((modular ? own : templates).resolve("head.xml"))
+                            .stripTrailing());
             template.add("pom.xml", templates.resolve("project.xml"));
             template.add(".gitignore", templates.resolve("gitignore"));
             template.add(".mvn/maven.config", templates.resolve("maven.config"));
@@ -52,9 +61,12 @@ final class ProjectTemplate {
                     template.fill(
                             Files.readString(templates.resolve("build.md")).strip()));
             template.add("README.md", own.resolve("README.md"));
-            var packagePath = names.javaPackage().replace('.', '/');
-            template.addAll("src/main/java/" + packagePath, own.resolve("main"));
-            template.addAll("src/test/java/" + packagePath, own.resolve("test"));
+            if (modular) {
+                template.addAll("", own.resolve("modules"));
+            } else {
+                template.addAll("src/main/java/__path__/", own.resolve("main"));
+                template.addAll("src/test/java/__path__/", own.resolve("test"));
+            }
         } catch (IOException e) {
             throw StartException.environment("cannot read the " + kind + " template in " + templates + ": "
                     + IoErrors.describe(e) + "; install the complete distribution");
@@ -89,9 +101,9 @@ final class ProjectTemplate {
     }
 
     private void addAll(String target, Path directory) throws IOException {
-        try (var sources = Files.list(directory)) {
-            for (var source : sources.toList()) {
-                add(target + "/" + fill(source.getFileName().toString()), source);
+        try (var sources = Files.walk(directory)) {
+            for (var source : sources.filter(Files::isRegularFile).toList()) {
+                add(fill(target + directory.relativize(source)), source);
             }
         }
     }

@@ -1,9 +1,9 @@
 package org.quorate.cli.tree;
-import org.quorate.cli.plugin.IndexCommand;
 
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.cli.options.Commands;
+import org.quorate.cli.plugin.IndexCommand;
 import org.quorate.cli.plugin.NewCommand;
 import org.quorate.cli.pve.GuestTerminal;
 import org.quorate.operations.declaration.CommandSyntax.Argument;
@@ -49,7 +49,8 @@ public final class BranchModel {
                     .footer("", "Run '" + branch.name() + " COMMAND --help' for the options of a command.");
         }
         if (branch.words().equals(List.of("plugin"))) {
-            model.addSubcommand("new", Commands.model("new", new NewCommand())); model.addSubcommand("index", Commands.model("index", new IndexCommand()));
+            model.addSubcommand("new", Commands.model("new", new NewCommand()));
+            model.addSubcommand("index", Commands.model("index", new IndexCommand()));
         }
         return model;
     }

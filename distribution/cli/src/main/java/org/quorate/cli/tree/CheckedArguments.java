@@ -1,10 +1,9 @@
 package org.quorate.cli.tree;
-import org.quorate.plugins.repository.Repository;
-import java.nio.file.Files;
-import java.util.HashMap;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +13,7 @@ import org.quorate.operations.CommandLine;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.operations.declaration.CommandSyntax.Argument;
 import org.quorate.operations.declaration.Rule;
+import org.quorate.plugins.repository.Repository;
 import org.quorate.spi.operation.OperationException;
 
 /** Checks the syntax of a command before it is sent, so that a mistake has exit code 2 and needs no node. The node checks the values. */
@@ -32,7 +32,10 @@ final class CheckedArguments {
                 var values = new CommandLine(syntax, arguments).values();
                 refuseUnknownOptions(variant, arguments);
                 requireAll(syntax, values);
-                if (syntax.words().equals(List.of("plugin", "install"))) { return forInstallation(syntax, values); } var files = syntax.operands().stream()
+                if (syntax.words().equals(List.of("plugin", "install"))) {
+                    return forInstallation(syntax, values);
+                }
+                var files = syntax.operands().stream()
                         .map(Argument::name)
                         .filter(LOCAL_FILES::contains)
                         .flatMap(name -> values.getOrDefault(name, List.of()).stream())
@@ -59,15 +62,20 @@ final class CheckedArguments {
     }
 
     /** The operand is a file or a name, and two options are files too. */
-private static List<String> forInstallation(CommandSyntax syntax, Map<String, List<String>> values) {
- var resolved = new HashMap<>(values);
- var operand = values.getOrDefault("file", List.of("")).getFirst();
- boolean isName = Repository.isName(operand) && (values.containsKey("repository") || !Files.isRegularFile(Path.of(operand)));
- for (var key : isName ? List.of("repository", "cacert") : List.of("file")) {
-  resolved.computeIfPresent(key, (_, paths) -> paths.stream().map(CheckedArguments::absolute).toList()); }
- return forGogo(syntax, resolved); }
+    private static List<String> forInstallation(CommandSyntax syntax, Map<String, List<String>> values) {
+        var resolved = new HashMap<>(values);
+        var operand = values.getOrDefault("file", List.of("")).getFirst();
+        boolean isName = Repository.isName(operand)
+                && (values.containsKey("repository") || !Files.isRegularFile(Path.of(operand)));
+        for (var key : isName ? List.of("repository", "cacert") : List.of("file")) {
+            resolved.computeIfPresent(
+                    key,
+                    (_, paths) -> paths.stream().map(CheckedArguments::absolute).toList());
+        }
+        return forGogo(syntax, resolved);
+    }
 
-/** The shell takes these for operands if a declared command has no options, as the releases did. */
+    /** The shell takes these for operands if a declared command has no options, as the releases did. */
     private static void refuseUnknownOptions(Catalog.Entry command, List<String> arguments) {
         if (!command.operation().isEmpty()
                 && !command.syntax().open()

@@ -19,14 +19,15 @@ public final class NodeFeatures {
     public static final String OBSTACLE = "quorate.features.obstacle.";
 
     /** The framework property with the names of all features of the distribution. */
-public static final String KNOWN = "quorate.features.known";
+    public static final String KNOWN = "quorate.features.known";
 
-/** A service that is called after features of this node were enabled or disabled. */
-public interface Listener {
-/** Must not block. */
-void featuresChanged(); }
+    /** A service that is called after features of this node were enabled or disabled. */
+    public interface Listener {
+        /** Must not block. */
+        void featuresChanged();
+    }
 
-private NodeFeatures() {}
+    private NodeFeatures() {}
 
     /** Returns the message with which every front end reports that a feature is not running on this node. */
     public static String absence(String feature) {

@@ -1,5 +1,4 @@
 package org.quorate.shell.command;
-import org.quorate.support.ProductPart;
 
 import java.nio.file.Path;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.quorate.shell.guard.FailureLog;
 import org.quorate.spi.command.CommandFailedException;
+import org.quorate.support.ProductPart;
 
 /** Checks and performs the changes of {@code bundle:uninstall} and the {@code felix} commands. */
 record BundleChanges(BundleContext context, Path deploy) {
@@ -58,13 +58,19 @@ record BundleChanges(BundleContext context, Path deploy) {
     /** Returns a line for the user. */
     String uninstall(Bundle bundle) throws CommandFailedException {
         var product = ProductPart.at(bundle.getLocation()).map(ProductPart::product);
-if (product.isPresent()) { throw new CommandFailedException(bundle.getSymbolicName() + " is part of a product; run plugin:remove " + product.get()); }
-perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
+        if (product.isPresent()) {
+            throw new CommandFailedException(
+                    bundle.getSymbolicName() + " is part of a product; run plugin:remove " + product.get());
+        }
+        perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
         return "uninstalled " + bundle.getSymbolicName() + " on this node; " + permanently(bundle);
     }
 
     /** Explains when a stopped or uninstalled bundle returns. */
-    String permanently(Bundle bundle) { var name = ProductPart.at(bundle.getLocation()).map(ProductPart::product).orElse(String.valueOf(bundle.getSymbolicName()));
+    String permanently(Bundle bundle) {
+        var name = ProductPart.at(bundle.getLocation())
+                .map(ProductPart::product)
+                .orElse(String.valueOf(bundle.getSymbolicName()));
         if (BundleSource.isBuiltIn(context, bundle)) {
             return "it starts again with the node";
         }

@@ -1,7 +1,7 @@
 package org.quorate.plugins.cluster;
-import java.nio.file.Path;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -41,7 +41,10 @@ final class ActionRunner {
             switch (action) {
                 case Agent.Sync _ -> committed.sync();
                 case Agent.Prune(var sha256) -> store.delete(sha256);
-                case Agent.Check(var name, var target) when target.isEmpty() -> local.checkRemoval(name); case Agent.Check(var name, var target) -> { var found = local.check(store.verified(Artifact.digestOf(target))).name();
+                case Agent.Check(var name, var target) when target.isEmpty() -> local.checkRemoval(name);
+                case Agent.Check(var name, var target) -> {
+                    var found = local.check(store.verified(Artifact.digestOf(target)))
+                            .name();
                     if (!found.equals(name)) {
                         throw new PluginException("the JAR contains " + found + " instead of " + name);
                     }
@@ -51,7 +54,9 @@ final class ActionRunner {
                     apply(trial.user(), trial.name(), trial.target(), false);
                 }
                 case Agent.Converge(var name, var target) -> {
-                    boolean undo = unconfirmed.names().contains(name); if (!runs(name, target)) { apply(Audit.SYSTEM, name, target, undo);
+                    boolean undo = unconfirmed.names().contains(name);
+                    if (!runs(name, target)) {
+                        apply(Audit.SYSTEM, name, target, undo);
                     } else if (target.isEmpty()) {
                         change(name, Optional.empty(), undo); // the list may be incomplete while the node starts
                     }
@@ -73,14 +78,24 @@ final class ActionRunner {
     }
 
     private void change(String name, Optional<Path> jar, boolean undo) throws PluginException, InterruptedException {
-if (undo) { local.undo(name, jar); } else if (jar.isPresent()) { local.activate(jar.get()); } else { local.deactivate(name); } }
+        if (undo) {
+            local.undo(name, jar);
+        } else if (jar.isPresent()) {
+            local.activate(jar.get());
+        } else {
+            local.deactivate(name);
+        }
+    }
 
-private void apply(String user, String name, Optional<Artifact> target, boolean undo)
+    private void apply(String user, String name, Optional<Artifact> target, boolean undo)
             throws PluginException, IOException, InterruptedException {
         var action = target.map(jar -> "activate " + name + " " + jar.version() + " (sha256 " + jar.sha256() + ")")
                 .orElse("deactivate " + name);
         try {
-            change(name, target.isPresent() ? Optional.of(store.verified(target.get().sha256())) : Optional.empty(), undo);
+            change(
+                    name,
+                    target.isPresent() ? Optional.of(store.verified(target.get().sha256())) : Optional.empty(),
+                    undo);
             if (!runs(name, target)) {
                 throw new PluginException("the node does not list the expected version after the change; see its log");
             }

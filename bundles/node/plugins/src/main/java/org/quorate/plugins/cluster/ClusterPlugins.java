@@ -1,6 +1,4 @@
 package org.quorate.plugins.cluster;
-import java.util.TreeMap;
-import org.quorate.plugins.rollout.Coordinator.Request;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +37,7 @@ import org.quorate.plugins.local.LocalPlugins;
 import org.quorate.plugins.rollout.Artifact;
 import org.quorate.plugins.rollout.Change;
 import org.quorate.plugins.rollout.ClusterView;
+import org.quorate.plugins.rollout.Coordinator.Request;
 import org.quorate.plugins.rollout.Entry;
 import org.quorate.plugins.rollout.Report;
 import org.quorate.quorum.Quorum;
@@ -63,9 +63,10 @@ public final class ClusterPlugins implements Plugins {
      * @param identity the name and version that the file must have, separated by a space
      * @param nodes the names of the canaries; empty for all nodes
      */
-public record Options(Optional<String> sha256, Optional<String> identity, List<String> nodes, boolean dryRun) {}
+    public record Options(Optional<String> sha256, Optional<String> identity, List<String> nodes, boolean dryRun) {}
 
-private interface Preparation { Request prepare() throws PluginException, IOException, InterruptedException;
+    private interface Preparation {
+        Request prepare() throws PluginException, IOException, InterruptedException;
     }
 
     private final BundleContext context;
@@ -149,19 +150,25 @@ private interface Preparation { Request prepare() throws PluginException, IOExce
     @Override
     public void install(InputStream jar, Optional<String> sha256, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        install(jar, new Options(sha256, Optional.empty(), List.of(), false), user, progress); }
+        install(jar, new Options(sha256, Optional.empty(), List.of(), false), user, progress);
+    }
 
-/** Installs a bundle or a product with options. */
-public void install(InputStream jar, Options options, String user, Consumer<String> progress) throws PluginException, InterruptedException {
-run("install", user, progress, () -> upload(jar, options, user, progress)); }
+    /** Installs a bundle or a product with options. */
+    public void install(InputStream jar, Options options, String user, Consumer<String> progress)
+            throws PluginException, InterruptedException {
+        run("install", user, progress, () -> upload(jar, options, user, progress));
+    }
 
     @Override
     public void rollback(String name, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        rollback(name, false, user, progress); }
+        rollback(name, false, user, progress);
+    }
 
-/** Rolls a plugin back, or only checks whether that is possible. */
-public void rollback(String name, boolean dryRun, String user, Consumer<String> progress) throws PluginException, InterruptedException { run("rollback", user, progress, () -> {
+    /** Rolls a plugin back, or only checks whether that is possible. */
+    public void rollback(String name, boolean dryRun, String user, Consumer<String> progress)
+            throws PluginException, InterruptedException {
+        run("rollback", user, progress, () -> {
             var entry = installed(name);
             if (!entry.reversible()) {
                 throw new PluginException(
@@ -175,10 +182,13 @@ public void rollback(String name, boolean dryRun, String user, Consumer<String> 
     @Override
     public void remove(String name, String user, Consumer<String> progress)
             throws PluginException, InterruptedException {
-        remove(name, false, user, progress); }
+        remove(name, false, user, progress);
+    }
 
-/** Removes a plugin, or only checks whether that is possible. */
-public void remove(String name, boolean dryRun, String user, Consumer<String> progress) throws PluginException, InterruptedException { run("remove", user, progress, () -> new Request(user, Change.remove(name, installed(name)), false, dryRun));
+    /** Removes a plugin, or only checks whether that is possible. */
+    public void remove(String name, boolean dryRun, String user, Consumer<String> progress)
+            throws PluginException, InterruptedException {
+        run("remove", user, progress, () -> new Request(user, Change.remove(name, installed(name)), false, dryRun));
     }
 
     private void run(String verb, String user, Consumer<String> progress, Preparation preparation)
@@ -188,7 +198,9 @@ public void remove(String name, boolean dryRun, String user, Consumer<String> pr
         }
         RolloutRun run = null;
         try {
-            var request = preparation.prepare(); var change = request.change(); var action = (request.dryRun() ? "dry run of " : "") + verb + " " + change.name();
+            var request = preparation.prepare();
+            var change = request.change();
+            var action = (request.dryRun() ? "dry run of " : "") + verb + " " + change.name();
             audit(
                     user,
                     action
@@ -225,9 +237,10 @@ public void remove(String name, boolean dryRun, String user, Consumer<String> pr
         busy.set(false);
     }
 
-    private Request upload(InputStream in, Options options, String user, Consumer<String> progress) throws PluginException, IOException, InterruptedException {
-var canaries = ids(options.nodes());
-var expected = options.sha256().map(digest -> digest.toLowerCase(Locale.ROOT));
+    private Request upload(InputStream in, Options options, String user, Consumer<String> progress)
+            throws PluginException, IOException, InterruptedException {
+        var canaries = ids(options.nodes());
+        var expected = options.sha256().map(digest -> digest.toLowerCase(Locale.ROOT));
         if (expected.isPresent() && !Artifact.isDigest(expected.get())) {
             throw new PluginException("sha256: found '" + Excerpt.of(expected.get(), MAX_QUOTE_CHARS)
                     + "', must be 64 hexadecimal digits");
@@ -242,9 +255,14 @@ var expected = options.sha256().map(digest -> digest.toLowerCase(Locale.ROOT));
             }
             var jar = check(file);
             var found = jar.name() + " " + jar.version();
-if (!options.identity().orElse(found).equals(found)) { throw new PluginException("the file contains " + found + ", not " + options.identity().orElseThrow() + "; correct the repository's index"); }
-if (options.dryRun()) { jar.parts().forEach(part -> progress.accept(found + " contains " + part)); }
-EssentialBundles.refuse(context, jar.name());
+            if (!options.identity().orElse(found).equals(found)) {
+                throw new PluginException("the file contains " + found + ", not "
+                        + options.identity().orElseThrow() + "; correct the repository's index");
+            }
+            if (options.dryRun()) {
+                jar.parts().forEach(part -> progress.accept(found + " contains " + part));
+            }
+            EssentialBundles.refuse(context, jar.name());
             var change = Change.install(
                     jar.name(), entry(jar.name()), new Artifact(jar.version(), digest, Files.size(file)), canaries);
             participant.pin(digest);
@@ -256,14 +274,19 @@ EssentialBundles.refuse(context, jar.name());
     }
 
     private Set<Integer> ids(List<String> nodes) throws PluginException {
- var known = new TreeMap<String, Integer>();
- participant.view().names().forEach((id, name) -> known.put(name, id));
- for (var node : nodes) { if (!known.containsKey(node)) {
-  throw new PluginException("the cluster has no node '" + Excerpt.of(node, MAX_QUOTE_CHARS) + "'; give some of " + String.join(", ", known.keySet())); } }
- known.keySet().retainAll(nodes);
- return Set.copyOf(known.values()); }
+        var known = new TreeMap<String, Integer>();
+        participant.view().names().forEach((id, name) -> known.put(name, id));
+        for (var node : nodes) {
+            if (!known.containsKey(node)) {
+                throw new PluginException("the cluster has no node '" + Excerpt.of(node, MAX_QUOTE_CHARS)
+                        + "'; give some of " + String.join(", ", known.keySet()));
+            }
+        }
+        known.keySet().retainAll(nodes);
+        return Set.copyOf(known.values());
+    }
 
-/** Checks an upload, without showing the operator the name of the temporary file. */
+    /** Checks an upload, without showing the operator the name of the temporary file. */
     private LocalPlugins.Jar check(Path file) throws PluginException, InterruptedException {
         try {
             return local.check(file);

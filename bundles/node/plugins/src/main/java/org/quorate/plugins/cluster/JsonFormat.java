@@ -1,12 +1,11 @@
 package org.quorate.plugins.cluster;
-import jakarta.json.JsonValue;
-import java.util.TreeSet;
 
 import jakarta.json.JsonException;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.quorate.input.JsonLimits;
 import org.quorate.plugins.rollout.Answer;
@@ -32,12 +32,22 @@ final class JsonFormat {
     private JsonFormat() {}
 
     /** A canary version has its own section, so that release 0.2.0 finds only the version of the other nodes. */
-static byte[] encode(Map<String, Entry> committed) { var canaries = JSON.createObjectBuilder();
+    static byte[] encode(Map<String, Entry> committed) {
+        var canaries = JSON.createObjectBuilder();
         var plugins = JSON.createObjectBuilder();
-        new TreeMap<>(committed).forEach((name, entry) -> { if (!entry.canaries().isEmpty()) {
-canaries.add(name, json(entry.current()).add("nodes", JSON.createArrayBuilder(new TreeSet<>(entry.canaries()))));
-entry.previous().ifPresent(jar -> plugins.add(name, JSON.createObjectBuilder().add("current", json(jar)).add("reversible", false)));
-return; }
+        new TreeMap<>(committed).forEach((name, entry) -> {
+            if (!entry.canaries().isEmpty()) {
+                canaries.add(
+                        name,
+                        json(entry.current()).add("nodes", JSON.createArrayBuilder(new TreeSet<>(entry.canaries()))));
+                entry.previous()
+                        .ifPresent(jar -> plugins.add(
+                                name,
+                                JSON.createObjectBuilder()
+                                        .add("current", json(jar))
+                                        .add("reversible", false)));
+                return;
+            }
             var json = JSON.createObjectBuilder()
                     .add("current", json(entry.current()))
                     .add("reversible", entry.reversible());
@@ -63,12 +73,17 @@ return; }
                                                 .map(JsonFormat::artifact),
                                         entry.getBoolean("reversible")));
                     });
-                    json.getOrDefault("canaries", JsonValue.EMPTY_JSON_OBJECT).asJsonObject().forEach((name, value) -> {
- var canary = value.asJsonObject();
- var stable = Optional.ofNullable(committed.get(name)).map(Entry::current);
- var nodes = Set.copyOf(canary.getJsonArray("nodes").getValuesAs(JsonNumber::intValue));
- committed.put(name, new Entry(artifact(canary), stable, true, nodes)); });
-return committed;
+                    json.getOrDefault("canaries", JsonValue.EMPTY_JSON_OBJECT)
+                            .asJsonObject()
+                            .forEach((name, value) -> {
+                                var canary = value.asJsonObject();
+                                var stable =
+                                        Optional.ofNullable(committed.get(name)).map(Entry::current);
+                                var nodes =
+                                        Set.copyOf(canary.getJsonArray("nodes").getValuesAs(JsonNumber::intValue));
+                                committed.put(name, new Entry(artifact(canary), stable, true, nodes));
+                            });
+                    return committed;
                 });
     }
 
@@ -81,7 +96,8 @@ return committed;
                         .add("sha256", plugin.sha256())
                         .add("state", plugin.state())
                         .add("source", plugin.source())
-                        .add("detail", plugin.detail()).add("singletons", plugin.singletons())));
+                        .add("detail", plugin.detail())
+                        .add("singletons", plugin.singletons())));
         var answer = report.answer();
         var json = JSON.createObjectBuilder()
                 .add("safeMode", report.safeMode())
@@ -94,7 +110,8 @@ return committed;
                                 .add("trial", answer.trial())
                                 .add("stage", answer.stage().name())
                                 .add("problem", answer.problem()))
-                .add("received", report.receivedPercent()).add("products", report.supportsProducts());
+                .add("received", report.receivedPercent())
+                .add("products", report.supportsProducts());
         report.trial().ifPresent(trial -> json.add("trial", json(trial)));
         return bytes(json);
     }
@@ -116,7 +133,8 @@ return committed;
                             answer.getString("trial"),
                             Stage.valueOf(answer.getString("stage")),
                             answer.getString("problem")),
-                    json.getInt("received"), json.getBoolean("products", false));
+                    json.getInt("received"),
+                    json.getBoolean("products", false));
         });
     }
 
@@ -152,7 +170,8 @@ return committed;
                 json.getString("sha256"),
                 json.getString("state"),
                 json.getString("source"),
-                json.getString("detail"), json.getString("singletons", ""));
+                json.getString("detail"),
+                json.getString("singletons", ""));
     }
 
     private static Trial trial(JsonObject json) {

@@ -121,7 +121,8 @@ final class Participant implements RolloutGroup.Receiver {
                         plugin.sha256(),
                         plugin.state(),
                         plugin.source(),
-                        Excerpt.of(plugin.detail(), MAX_DETAIL_CHARS), plugin.singletons()))
+                        Excerpt.of(plugin.detail(), MAX_DETAIL_CHARS),
+                        plugin.singletons()))
                 .toList();
         reports.remove(self);
         var current = own.or(() -> reports.values().stream()
@@ -141,7 +142,8 @@ final class Participant implements RolloutGroup.Receiver {
                         latest.failures(),
                         own,
                         answer,
-                        transfers.percent(digest), true));
+                        transfers.percent(digest),
+                        true));
         return views.apply(reports);
     }
 

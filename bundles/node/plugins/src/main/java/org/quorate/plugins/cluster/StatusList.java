@@ -1,6 +1,4 @@
 package org.quorate.plugins.cluster;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.plugin.PluginStatus;
 import org.quorate.plugins.rollout.Artifact;
 import org.quorate.plugins.rollout.ClusterView;
@@ -29,21 +29,18 @@ final class StatusList {
         var rows = new ArrayList<PluginStatus>();
         for (int node : nodes) {
             var report = Optional.ofNullable(view.reports().getOrDefault(node, departed.get(node)));
-            var names = new HashSet<String>(); committed.forEach((name, entry) -> entry.target(node).ifPresent(_ -> names.add(name)));
+            var names = new HashSet<String>();
+            committed.forEach((name, entry) -> entry.target(node).ifPresent(_ -> names.add(name)));
             report.ifPresent(known -> known.plugins().forEach(plugin -> names.add(plugin.name())));
-            names.forEach(name -> rows.add(row(
-                    view,
-                    node,
-                    name,
-                    report,
-                    Optional.ofNullable(committed.get(name)))));
+            names.forEach(name -> rows.add(row(view, node, name, report, Optional.ofNullable(committed.get(name)))));
         }
         rows.sort(Comparator.comparing(PluginStatus::name).thenComparing(PluginStatus::node));
         return List.copyOf(rows);
     }
 
     private static PluginStatus row(
-            ClusterView view, int node, String name, Optional<Report> report, Optional<Entry> entry) { var wanted = entry.flatMap(known -> known.target(node));
+            ClusterView view, int node, String name, Optional<Report> report, Optional<Entry> entry) {
+        var wanted = entry.flatMap(known -> known.target(node));
         var plugin = report.flatMap(known -> known.plugin(name))
                 .orElse(new PluginState(name, "", "", "pending", CLUSTER, "", ""));
         var state = plugin.state();
@@ -71,9 +68,11 @@ final class StatusList {
                     + (unavailable ? ", but no online node has the JAR; install it again" : "")
                     + (detail.isEmpty() ? "" : "; " + detail);
         }
-        var notes = Stream.of(detail, entry.filter(known -> known.canaries().contains(node)).isPresent() ? "canary" : "",
-state.equals("active") && plugin.singletons().equals("leading") ? "runs the singletons" : "");
-detail = notes.filter(note -> !note.isEmpty()).collect(Collectors.joining("; "));
-return new PluginStatus(name, view.name(node), plugin.version(), state, plugin.source(), detail);
+        var notes = Stream.of(
+                detail,
+                entry.filter(known -> known.canaries().contains(node)).isPresent() ? "canary" : "",
+                state.equals("active") && plugin.singletons().equals("leading") ? "runs the singletons" : "");
+        detail = notes.filter(note -> !note.isEmpty()).collect(Collectors.joining("; "));
+        return new PluginStatus(name, view.name(node), plugin.version(), state, plugin.source(), detail);
     }
 }

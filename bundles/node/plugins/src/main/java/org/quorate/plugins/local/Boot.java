@@ -53,7 +53,17 @@ final class Boot {
     }
 
     private void start(String name) throws IOException, InterruptedException {
-        for (var bundle : bundles.unit(name)) { try { if (unchecked.contains(bundle)) { framework.lifecycle().start(bundle); } } catch (PluginException e) { reject(bundle, e); return; } } }
+        for (var bundle : bundles.unit(name)) {
+            try {
+                if (unchecked.contains(bundle)) {
+                    framework.lifecycle().start(bundle);
+                }
+            } catch (PluginException e) {
+                reject(bundle, e);
+                return;
+            }
+        }
+    }
 
     /** Checks the bundles that were started early, now that the services that they need exist. */
     void finish() throws IOException, InterruptedException {

@@ -53,12 +53,17 @@ final class BuiltIns {
     }
 
     static boolean isFixed(Bundle bundle) {
-        return isFixed(Bundles.name(bundle)); }
+        return isFixed(Bundles.name(bundle));
+    }
 
-static boolean isFixed(String name) { return FIXED.contains(name); }
+    static boolean isFixed(String name) {
+        return FIXED.contains(name);
+    }
 
-/** Returns whether the distribution has a bundle of this name. */
-boolean isShipped(String name) { return shipped.contains(name) || find(name).isPresent(); }
+    /** Returns whether the distribution has a bundle of this name. */
+    boolean isShipped(String name) {
+        return shipped.contains(name) || find(name).isPresent();
+    }
 
     Optional<BuiltIn> find(String name) {
         return bundles.current(name)

@@ -1,11 +1,9 @@
 package org.quorate.plugins.local;
-import org.quorate.support.ProductPart;
-import java.util.stream.Stream;
-import java.nio.file.Path;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -22,6 +21,7 @@ import org.osgi.framework.hooks.bundle.CollisionHook;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
+import org.quorate.support.ProductPart;
 
 /** Finds, installs and classifies the bundles of the framework. Thread safe. */
 final class Bundles {
@@ -42,7 +42,8 @@ final class Bundles {
         this.context = context;
         context.registerService(
                 CollisionHook.class,
-                (_, _, collisions) -> { collisions.removeIf(Bundles::isPart); // a feature may need a library of which a product has a copy
+                (_, _, collisions) -> {
+                    collisions.removeIf(Bundles::isPart); // a feature may need a library of which a product has a copy
 
                     if (Thread.currentThread().equals(installing)) {
                         collisions.clear(); // a rebuilt JAR may have the version of the bundle that it replaces
@@ -61,17 +62,26 @@ final class Bundles {
         return bundle.getLocation().startsWith(LOCATION);
     }
 
-    static Optional<ProductPart> part(Bundle bundle) { return ProductPart.at(bundle.getLocation()); }
+    static Optional<ProductPart> part(Bundle bundle) {
+        return ProductPart.at(bundle.getLocation());
+    }
 
-static boolean isPart(Bundle bundle) { return part(bundle).isPresent(); }
+    static boolean isPart(Bundle bundle) {
+        return part(bundle).isPresent();
+    }
 
-/** Returns whether two bundles are parts of the same installation of a product. */
-static boolean areSiblings(Bundle one, Bundle other) { return isPart(one) && part(one).map(ProductPart::head).equals(part(other).map(ProductPart::head)); }
+    /** Returns whether two bundles are parts of the same installation of a product. */
+    static boolean areSiblings(Bundle one, Bundle other) {
+        return isPart(one)
+                && part(one).map(ProductPart::head).equals(part(other).map(ProductPart::head));
+    }
 
-/** Returns the name under which a bundle is installed and removed: that of its product, or else its own. */
-static String pluginName(Bundle bundle) { return part(bundle).map(ProductPart::product).orElseGet(() -> name(bundle)); }
+    /** Returns the name under which a bundle is installed and removed: that of its product, or else its own. */
+    static String pluginName(Bundle bundle) {
+        return part(bundle).map(ProductPart::product).orElseGet(() -> name(bundle));
+    }
 
-static boolean isFragment(Bundle bundle) {
+    static boolean isFragment(Bundle bundle) {
         return bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
     }
 
@@ -98,23 +108,39 @@ static boolean isFragment(Bundle bundle) {
     /** Returns the bundle in use for a symbolic name, ignoring the parts of products. */
     Optional<Bundle> current(String name) {
         return all().stream()
-                .filter(bundle -> name.equals(bundle.getSymbolicName()) && !isPart(bundle)).findFirst(); }
+                .filter(bundle -> name.equals(bundle.getSymbolicName()) && !isPart(bundle))
+                .findFirst();
+    }
 
-/** Returns the bundles in use for the name of a plugin: a single bundle, or the head of a product and then its parts. */
-List<Bundle> unit(String name) {
- return Stream.concat(current(name).stream(), all().stream().filter(bundle -> isPart(bundle) && pluginName(bundle).equals(name))).toList(); }
+    /** Returns the bundles in use for the name of a plugin: a single bundle, or the head of a product and then its parts. */
+    List<Bundle> unit(String name) {
+        return Stream.concat(
+                        current(name).stream(),
+                        all().stream()
+                                .filter(bundle ->
+                                        isPart(bundle) && pluginName(bundle).equals(name)))
+                .toList();
+    }
 
     /** Installs a JAR, or the head of a product, as a hidden bundle. */
     Bundle install(PluginJar jar) throws PluginException {
-        return installFile(LOCATION + jar.sha256() + ":" + UUID.randomUUID(), jar.head()); }
+        return installFile(LOCATION + jar.sha256() + ":" + UUID.randomUUID(), jar.head());
+    }
 
-/** Installs a part of a product as a hidden bundle. */
-Bundle install(Bundle head, PluginJar product, PluginJar.Part part) throws PluginException {
- var identity = new ProductPart(head.getLocation(), product.name(), product.parts().indexOf(part), part.features());
- try { return installFile(identity.location(), part.jar().file()); } catch (PluginException e) { throw new PluginException("bundle " + part.jar() + ": " + e.getMessage()); } }
+    /** Installs a part of a product as a hidden bundle. */
+    Bundle install(Bundle head, PluginJar product, PluginJar.Part part) throws PluginException {
+        var identity = new ProductPart(
+                head.getLocation(), product.name(), product.parts().indexOf(part), part.features());
+        try {
+            return installFile(identity.location(), part.jar().file());
+        } catch (PluginException e) {
+            throw new PluginException("bundle " + part.jar() + ": " + e.getMessage());
+        }
+    }
 
-private Bundle installFile(String location, Path file) throws PluginException {
-try (var in = Files.newInputStream(file)) { return install(location, in);
+    private Bundle installFile(String location, Path file) throws PluginException {
+        try (var in = Files.newInputStream(file)) {
+            return install(location, in);
         } catch (IOException e) {
             throw new PluginException("the JAR cannot be read (" + e + "); install it again");
         }

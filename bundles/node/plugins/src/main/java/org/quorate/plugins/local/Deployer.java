@@ -1,8 +1,6 @@
 package org.quorate.plugins.local;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,8 @@ final class Deployer {
 
     private Set<JarStore.StoredFile> loaded;
     private Set<JarStore.StoredFile> lastListed;
-    private List<Bundle> lastBundles = List.of(); private List<String> lastFeatures = List.of();
+    private List<Bundle> lastBundles = List.of();
+    private List<String> lastFeatures = List.of();
 
     private volatile Inventory inventory = Inventory.EMPTY;
 
@@ -55,7 +54,8 @@ final class Deployer {
         this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
         var installer = new Installer(framework, builtIns);
         this.reconciler = new Reconciler(store, bundles, builtIns, installer);
-        this.requests = new Requests(bundles, builtIns, store, installer, reconciler); this.boot = new Boot(framework, builtIns, reconciler);
+        this.requests = new Requests(bundles, builtIns, store, installer, reconciler);
+        this.boot = new Boot(framework, builtIns, reconciler);
         this.loaded = Set.of();
         this.lastListed = loaded;
     }
@@ -95,9 +95,12 @@ final class Deployer {
         if (stable && !listed.equals(loaded)) {
             loadChanges(listed);
             reconcile();
-        } else if (!bundles.all().equals(lastBundles) || !Products.runningFeatures().equals(lastFeatures)) {
+        } else if (!bundles.all().equals(lastBundles)
+                || !Products.runningFeatures().equals(lastFeatures)) {
             lastBundles.stream()
-                    .filter(bundle -> Bundles.isManaged(bundle) && !Bundles.isPart(bundle) && bundle.getState() == Bundle.UNINSTALLED)
+                    .filter(bundle -> Bundles.isManaged(bundle)
+                            && !Bundles.isPart(bundle)
+                            && bundle.getState() == Bundle.UNINSTALLED)
                     .forEach(
                             bundle -> reconciler.reject(
                                     bundle,
@@ -114,7 +117,10 @@ final class Deployer {
     }
 
     private void reconcile() throws IOException, InterruptedException {
-        try { lastFeatures = Products.runningFeatures(); publish(); if (!safeMode) {
+        try {
+            lastFeatures = Products.runningFeatures();
+            publish();
+            if (!safeMode) {
                 reconciler.run();
             }
         } finally {
@@ -162,14 +168,34 @@ final class Deployer {
         }
     }
 
-void checkRemoval(String name) throws PluginException, IOException, InterruptedException { requests.remove(name, Installer.Mode.TRIAL); }
+    void checkRemoval(String name) throws PluginException, IOException, InterruptedException {
+        requests.remove(name, Installer.Mode.TRIAL);
+    }
 
-void deactivate(String name) throws PluginException, IOException, InterruptedException {
- frozen = list();
- try { requests.remove(name, Installer.Mode.REDUCE); store.delete(Source.CLUSTER, name); } finally { publish(); frozen = null; reconcile(); } }
+    void deactivate(String name) throws PluginException, IOException, InterruptedException {
+        frozen = list();
+        try {
+            requests.remove(name, Installer.Mode.REDUCE);
+            store.delete(Source.CLUSTER, name);
+        } finally {
+            publish();
+            frozen = null;
+            reconcile();
+        }
+    }
 
-void undo(String name, Optional<Path> file) throws PluginException, IOException, InterruptedException {
- try { if (file.isPresent()) { refuseInSafeMode(); install(read(file.get()), Source.CLUSTER, Installer.Mode.FALLBACK); } else { store.delete(Source.CLUSTER, name); } } finally { reconcile(); } }
+    void undo(String name, Optional<Path> file) throws PluginException, IOException, InterruptedException {
+        try {
+            if (file.isPresent()) {
+                refuseInSafeMode();
+                install(read(file.get()), Source.CLUSTER, Installer.Mode.FALLBACK);
+            } else {
+                store.delete(Source.CLUSTER, name);
+            }
+        } finally {
+            reconcile();
+        }
+    }
 
     /** Replaces a bundle with a file of the same symbolic name. */
     void update(String name, Path file) throws PluginException, IOException, InterruptedException {
@@ -252,12 +278,12 @@ void undo(String name, Optional<Path> file) throws PluginException, IOException,
             throws PluginException, IOException, InterruptedException {
         frozen = list();
         try {
-            requests.install(jar, source, mode); } finally {
+            requests.install(jar, source, mode);
+        } finally {
             publish();
             frozen = null;
         }
     }
-
 
     private void refuseInSafeMode() throws PluginException {
         if (safeMode) {

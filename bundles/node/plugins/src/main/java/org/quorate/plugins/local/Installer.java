@@ -1,15 +1,15 @@
 package org.quorate.plugins.local;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Optional;
-import org.osgi.framework.Bundle;
-import org.quorate.plugins.local.jar.PluginJar;
-import java.io.IOException;
-import java.util.ArrayList;
-import org.quorate.plugin.PluginException;
 
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.jar.PluginJar;
 
 /** Tests JARs and products against the framework, and exchanges them for those of the same names. Confined to the manager's thread. */
 final class Installer {
@@ -61,7 +61,9 @@ final class Installer {
     List<Unresolved> change(List<PluginJar> jars, Optional<String> removed, Mode mode, Exchange.Commit commit)
             throws PluginException, InterruptedException, IOException {
         var leaving = removed.map(bundles::unit).orElse(List.of());
-        var old = Stream.concat(leaving.stream(), jars.stream().flatMap(jar -> replacedBy(jar).stream())).distinct().toList();
+        var old = Stream.concat(leaving.stream(), jars.stream().flatMap(jar -> replacedBy(jar).stream()))
+                .distinct()
+                .toList();
         for (var jar : jars) {
             products.check(jar, old);
         }
@@ -84,7 +86,10 @@ final class Installer {
             if (!unresolved.isEmpty()) {
                 return unresolved;
             }
-            refuse(framework.wiring().brokenRequirement(leaving, old, trial).map(broken -> broken + " from it; remove that plugin first"));
+            refuse(framework
+                    .wiring()
+                    .brokenRequirement(leaving, old, trial)
+                    .map(broken -> broken + " from it; remove that plugin first"));
             var exchange = new Exchange(framework, old, List.copyOf(trial));
             refuse(exchange.obstacle());
             if (mode != Mode.BEFORE_START && mode != Mode.FALLBACK) {
@@ -119,7 +124,9 @@ final class Installer {
             for (var part : parts) {
                 trial.add(bundles.install(head, product, part));
             }
-            refuse(unresolved(List.of(product), trial, List.of()).stream().map(Unresolved::reason).findFirst());
+            refuse(unresolved(List.of(product), trial, List.of()).stream()
+                    .map(Unresolved::reason)
+                    .findFirst());
             var exchange = new Exchange(framework, List.of(), List.copyOf(trial));
             trial.clear();
             exchange.run(false, () -> {});
@@ -136,10 +143,13 @@ final class Installer {
 
     /** A product also takes the place of the single plugins that it contains. */
     private List<Bundle> replacedBy(PluginJar jar) {
-        return Stream.concat(Stream.of(jar.name()), jar.exclusiveParts().stream()).flatMap(name -> bundles.unit(name).stream()).toList();
+        return Stream.concat(Stream.of(jar.name()), jar.exclusiveParts().stream())
+                .flatMap(name -> bundles.unit(name).stream())
+                .toList();
     }
 
-    private static void run(Exchange exchange, Mode mode, Exchange.Commit commit) throws PluginException, InterruptedException {
+    private static void run(Exchange exchange, Mode mode, Exchange.Commit commit)
+            throws PluginException, InterruptedException {
         switch (mode) {
             case BEFORE_START -> exchange.beforeStart();
             case FALLBACK -> exchange.undo(commit);
@@ -155,23 +165,39 @@ final class Installer {
             reasons.entrySet().stream()
                     .filter(reason -> Bundles.sha256(reason.getKey()).equals(jar.sha256()))
                     .findFirst()
-                    .map(reason -> (jar.isProduct() ? "bundle " + Bundles.describe(reason.getKey()) + ": " : "") + reason.getValue())
-                    .or(() -> framework.wiring().brokenRequirement(replaced, old, trial)
-                            .map(broken -> broken + ", which this version does not provide; install both in one product archive, or remove that plugin first"))
+                    .map(reason -> (jar.isProduct() ? "bundle " + Bundles.describe(reason.getKey()) + ": " : "")
+                            + reason.getValue())
+                    .or(
+                            () -> framework
+                                    .wiring()
+                                    .brokenRequirement(replaced, old, trial)
+                                    .map(
+                                            broken -> broken
+                                                    + ", which this version does not provide; install both in one product archive, or remove that plugin first"))
                     .ifPresent(reason -> unresolved.add(new Unresolved(jar, reason)));
         }
         return unresolved;
     }
 
     private void logInstalled(PluginJar jar, List<Bundle> old, long beganNanos) {
-        var replaced = version(old.stream().filter(bundle -> Bundles.name(bundle).equals(jar.name())).toList());
+        var replaced = version(old.stream()
+                .filter(bundle -> Bundles.name(bundle).equals(jar.name()))
+                .toList());
         events.swapped(jar.name(), replaced, jar.version().toString(), beganNanos);
-        LOG.log(Level.INFO, "plugin {0} {1}", jar, replaced.isEmpty() ? "is installed" : "replaces version " + replaced);
+        LOG.log(
+                Level.INFO,
+                "plugin {0} {1}",
+                jar,
+                replaced.isEmpty() ? "is installed" : "replaces version " + replaced);
     }
 
     private void logRemoved(String name, List<Bundle> old, List<Bundle> builtIn, long beganNanos) {
         events.swapped(name, version(old), version(builtIn), beganNanos);
-        LOG.log(Level.INFO, "plugin {0} is removed{1}", name, builtIn.isEmpty() ? "" : "; the built-in version " + version(builtIn) + " is restored");
+        LOG.log(
+                Level.INFO,
+                "plugin {0} is removed{1}",
+                name,
+                builtIn.isEmpty() ? "" : "; the built-in version " + version(builtIn) + " is restored");
     }
 
     private static String version(List<Bundle> bundle) {

@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,9 +75,7 @@ final class JarStore {
     private static boolean isBundle(Source source, Path path) {
         var name = path.getFileName().toString();
         return !name.startsWith(".")
-                && (source == Source.LAST_HEALTHY
-                        || name.matches("(?is).*\\.(jar|zip)")
-                        || ExplodedBundle.isOne(path));
+                && (source == Source.LAST_HEALTHY || name.matches("(?is).*\\.(jar|zip)") || ExplodedBundle.isOne(path));
     }
 
     private static Optional<StoredFile> stat(Source source, Path path) {
@@ -246,9 +243,14 @@ final class JarStore {
     }
 
     /** Returns all candidates for one name, in order of precedence. */
-List<Candidate> all(String name) { return accepted.values().stream().filter(candidate -> candidate.name().equals(name)).sorted(precedence).toList(); }
+    List<Candidate> all(String name) {
+        return accepted.values().stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .sorted(precedence)
+                .toList();
+    }
 
-/** Returns the files that failed the checks, with the reasons. */
+    /** Returns the files that failed the checks, with the reasons. */
     Map<StoredFile, String> refused() {
         return Map.copyOf(refused);
     }

@@ -1,5 +1,4 @@
 package org.quorate.plugins.local;
-import org.quorate.node.demand.NodeFeatures;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
+import org.quorate.node.demand.NodeFeatures;
 
 /**
  * Registers {@link LocalPlugins}. This is an activator and not a component, because the launcher starts it before all other bundles, so
@@ -36,7 +36,8 @@ public final class LocalActivator implements BundleActivator {
         boolean safeMode = Boolean.parseBoolean(context.getProperty("quorate.safe.mode"));
         var manager = new PluginManager(new Deployer(context, home, safeMode), safeMode);
         running = manager;
-        context.registerService(LocalPlugins.class, manager, null); context.registerService(NodeFeatures.Listener.class, manager::bundleChanged, null);
+        context.registerService(LocalPlugins.class, manager, null);
+        context.registerService(NodeFeatures.Listener.class, manager::bundleChanged, null);
 
         if (Boolean.getBoolean("quorate.starting")) {
             step(context, "installed", _ -> manager.duringBoot(Deployer::builtInsInstalled));

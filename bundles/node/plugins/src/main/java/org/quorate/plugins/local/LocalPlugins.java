@@ -1,8 +1,8 @@
 package org.quorate.plugins.local;
-import java.util.Optional;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.plugin.PluginException;
 
 /**
@@ -17,7 +17,7 @@ public interface LocalPlugins {
      * @param sha256 the digest of the file, in lower-case hexadecimal
      * @param parts describes each bundle of a product; empty for a single bundle
      */
- record Jar(String name, String version, String sha256, List<String> parts) {}
+    record Jar(String name, String version, String sha256, List<String> parts) {}
 
     /**
      * The state of a plugin on this node. State, source and detail are as in {@link org.quorate.plugin.PluginStatus}.
@@ -25,7 +25,14 @@ public interface LocalPlugins {
      * @param sha256 the digest of the JAR if the source is {@code cluster}; otherwise empty
      * @param singletons {@code leading} if its cluster singletons run here, {@code standby} if they do not; empty if it has none
      */
- record Installed(String name, String version, String sha256, String state, String source, String detail, String singletons) {}
+    record Installed(
+            String name,
+            String version,
+            String sha256,
+            String state,
+            String source,
+            String detail,
+            String singletons) {}
 
     /** Checks that a file is a valid bundle or product, that its signature is acceptable and that it would resolve here. Changes nothing. */
     Jar check(Path jar) throws PluginException, InterruptedException;
@@ -39,10 +46,10 @@ public interface LocalPlugins {
     void activate(Path jar) throws PluginException, InterruptedException;
 
     /** Checks that neither another bundle nor the configuration needs the JAR of a rollout. Changes nothing. */
-void checkRemoval(String name) throws PluginException, InterruptedException;
+    void checkRemoval(String name) throws PluginException, InterruptedException;
 
-/** Returns from a failed trial to a JAR or to none, even if something uses what only the trial has provided. */
-void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException;
+    /** Returns from a failed trial to a JAR or to none, even if something uses what only the trial has provided. */
+    void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException;
 
     /**
      * Removes the JAR of a rollout, and restores the bundle from {@code deploy} or the distribution if there is one. Idempotent.

@@ -1,6 +1,4 @@
 package org.quorate.plugins.local;
-import java.util.Optional;
-import org.osgi.framework.BundleContext;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -9,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.SynchronousBundleListener;
 import org.quorate.containment.PluginFaults;
@@ -39,7 +39,8 @@ final class PluginManager implements LocalPlugins {
         void run(Deployer deployer) throws PluginException, IOException, InterruptedException;
     }
 
-    private final BundleContext context; private final Deployer deployer;
+    private final BundleContext context;
+    private final Deployer deployer;
     private final boolean safeMode;
     private final ScheduledThreadPoolExecutor thread = Supervised.executor(Thread.ofPlatform()
             .name("quorate-plugins")
@@ -67,7 +68,7 @@ final class PluginManager implements LocalPlugins {
     }
 
     /** Schedules a scan, because the bundles or the features of the node have changed. */
-void bundleChanged() {
+    void bundleChanged() {
         if (started.getCount() == 0) {
             requestScans();
             watchers.forEach(Runnable::run);
@@ -213,11 +214,22 @@ void bundleChanged() {
         var checked = new CompletableFuture<PluginJar>();
         change(plugins -> checked.complete(plugins.check(jar)));
         var result = checked.join();
-        return new Jar(result.name(), result.version().toString(), result.sha256(), result.parts().stream().map(Object::toString).toList()); }
+        return new Jar(
+                result.name(),
+                result.version().toString(),
+                result.sha256(),
+                result.parts().stream().map(Object::toString).toList());
+    }
 
-@Override public void checkRemoval(String name) throws PluginException, InterruptedException { change(plugins -> plugins.checkRemoval(name)); }
+    @Override
+    public void checkRemoval(String name) throws PluginException, InterruptedException {
+        change(plugins -> plugins.checkRemoval(name));
+    }
 
-@Override public void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException { change(plugins -> plugins.undo(name, jar)); }
+    @Override
+    public void undo(String name, Optional<Path> jar) throws PluginException, InterruptedException {
+        change(plugins -> plugins.undo(name, jar));
+    }
 
     @Override
     public void activate(Path jar) throws PluginException, InterruptedException {
@@ -237,10 +249,12 @@ void bundleChanged() {
     @Override
     public Runnable watch(Runnable onChange) {
         watchers.add(onChange);
-        var unwatchFaults = PluginFaults.watch(onChange); var unwatchSingletons = Singletons.watch(context, onChange);
+        var unwatchFaults = PluginFaults.watch(onChange);
+        var unwatchSingletons = Singletons.watch(context, onChange);
         return () -> {
             watchers.remove(onChange);
-            unwatchFaults.run(); unwatchSingletons.run();
+            unwatchFaults.run();
+            unwatchSingletons.run();
         };
     }
 

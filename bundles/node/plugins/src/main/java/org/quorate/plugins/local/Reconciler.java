@@ -1,11 +1,10 @@
 package org.quorate.plugins.local;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
@@ -38,9 +38,9 @@ final class Reconciler {
     private final Map<Candidate, String> unresolved = new HashMap<>();
 
     /** Running products whose parts for a newly enabled feature have failed. */
-private final Map<Candidate, String> incomplete = new HashMap<>();
+    private final Map<Candidate, String> incomplete = new HashMap<>();
 
-private final Set<Candidate> logged = new HashSet<>();
+    private final Set<Candidate> logged = new HashSet<>();
 
     Reconciler(JarStore store, Bundles bundles, BuiltIns builtIns, Installer installer) {
         this.store = store;
@@ -52,7 +52,8 @@ private final Set<Candidate> logged = new HashSet<>();
     /** Returns why candidates do not run, or run only in part. */
     Map<Candidate, String> problems() {
         var problems = new HashMap<>(unresolved);
-        problems.putAll(incomplete); problems.putAll(failed);
+        problems.putAll(incomplete);
+        problems.putAll(failed);
         return problems;
     }
 
@@ -100,7 +101,8 @@ private final Set<Candidate> logged = new HashSet<>();
     private void apply() throws InterruptedException, IOException {
         var all = store.candidates().values().stream().flatMap(List::stream).toList();
         failed.keySet().retainAll(all);
-        logged.retainAll(all); incomplete.keySet().retainAll(all);
+        logged.retainAll(all);
+        incomplete.keySet().retainAll(all);
         boolean changed = true;
         while (changed) {
             unresolved.clear();
@@ -116,27 +118,46 @@ private final Set<Candidate> logged = new HashSet<>();
         unresolved.forEach(this::log);
         for (var candidate : all) {
             if (candidate.source() == Source.DEPLOY && isRunning(candidate) && !failed.containsKey(candidate)) {
-                store.saveHealthy(candidate); }
-if (candidate.jar().isProduct() && isRunning(candidate)) { complete(candidate); } } }
+                store.saveHealthy(candidate);
+            }
+            if (candidate.jar().isProduct() && isRunning(candidate)) {
+                complete(candidate);
+            }
+        }
+    }
 
-private void complete(Candidate product) throws InterruptedException {
- var unit = bundles.unit(product.name());
- var due = Products.absent(product.jar(), unit).stream().filter(Products::isWanted).toList();
- if (due.isEmpty()) { incomplete.remove(product); }
- else if (!incomplete.containsKey(product)) {
-  try { installer.add(unit.getFirst(), product.jar(), due); }
-  catch (PluginException e) { incomplete.put(product, String.valueOf(e.getMessage()));
-   LOG.log(Level.ERROR, "product {0} runs without {1}: {2}", product.jar(), due, e.getMessage()); }
- } }
+    private void complete(Candidate product) throws InterruptedException {
+        var unit = bundles.unit(product.name());
+        var due = Products.absent(product.jar(), unit).stream()
+                .filter(Products::isWanted)
+                .toList();
+        if (due.isEmpty()) {
+            incomplete.remove(product);
+        } else if (!incomplete.containsKey(product)) {
+            try {
+                installer.add(unit.getFirst(), product.jar(), due);
+            } catch (PluginException e) {
+                incomplete.put(product, String.valueOf(e.getMessage()));
+                LOG.log(Level.ERROR, "product {0} runs without {1}: {2}", product.jar(), due, e.getMessage());
+            }
+        }
+    }
 
-/** Returns the candidates for a name that are not known to fail, in order of precedence. */
-List<Candidate> usable(String name) {
- return store.all(name).stream().filter(candidate -> !failed.containsKey(candidate) && outdated(candidate.jar(), candidate.source()).isEmpty()).toList(); }
+    /** Returns the candidates for a name that are not known to fail, in order of precedence. */
+    List<Candidate> usable(String name) {
+        return store.all(name).stream()
+                .filter(candidate -> !failed.containsKey(candidate)
+                        && outdated(candidate.jar(), candidate.source()).isEmpty())
+                .toList();
+    }
 
-/** Returns how a JAR replaces a working version. A new major version of a product may drop services. */
-Installer.Mode upgrade(PluginJar jar) {
- boolean major = bundles.current(jar.name()).filter(old -> old.getVersion().getMajor() == jar.version().getMajor()).isEmpty();
- return jar.isProduct() && major ? Installer.Mode.REDUCE : Installer.Mode.UPDATE; }
+    /** Returns how a JAR replaces a working version. A new major version of a product may drop services. */
+    Installer.Mode upgrade(PluginJar jar) {
+        boolean major = bundles.current(jar.name())
+                .filter(old -> old.getVersion().getMajor() == jar.version().getMajor())
+                .isEmpty();
+        return jar.isProduct() && major ? Installer.Mode.REDUCE : Installer.Mode.UPDATE;
+    }
 
     /** Replaces the bundle of one name after {@link #reject}. */
     void replace(String name) throws InterruptedException, IOException {
@@ -147,11 +168,17 @@ Installer.Mode upgrade(PluginJar jar) {
 
     /** Transports come first, because the ring may be waiting for one. Products precede the single plugins that they may contain. */
     private List<String> names() {
-        var names = store.candidates().values().stream().map(all -> all.getFirst().jar())
-.sorted(Comparator.comparing((PluginJar jar) -> !jar.importsPackage("org.quorate.spi.transport")).thenComparing(jar -> !jar.isProduct()))
-.map(PluginJar::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        var names = store.candidates().values().stream()
+                .map(all -> all.getFirst().jar())
+                .sorted(Comparator.comparing((PluginJar jar) -> !jar.importsPackage("org.quorate.spi.transport"))
+                        .thenComparing(jar -> !jar.isProduct()))
+                .map(PluginJar::name)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         names.addAll(builtIns.replaced());
-        bundles.all().stream().filter(Bundles::isManaged).map(Bundles::pluginName).forEach(names::add);
+        bundles.all().stream()
+                .filter(Bundles::isManaged)
+                .map(Bundles::pluginName)
+                .forEach(names::add);
         return List.copyOf(names);
     }
 
@@ -193,7 +220,9 @@ Installer.Mode upgrade(PluginJar jar) {
             if (failed.containsKey(candidate) || unresolved.containsKey(candidate)) {
                 continue;
             }
-            if (isRunning(candidate) || builtIns.isUnused(name) || Products.owner(name, bundles.all()).isPresent()) {
+            if (isRunning(candidate)
+                    || builtIns.isUnused(name)
+                    || Products.owner(name, bundles.all()).isPresent()) {
                 break;
             }
             var outdated = outdated(candidate.jar(), candidate.source());

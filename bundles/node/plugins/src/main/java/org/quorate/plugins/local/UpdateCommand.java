@@ -44,7 +44,12 @@ public final class UpdateCommand {
     public UpdatedBundle update(
             @Descriptor("id or symbolic name") String bundle, @Descriptor("absolute path of the JAR file") String file)
             throws CommandFailedException {
-        var found = find(bundle); if (Bundles.isPart(found)) { throw new CommandFailedException(Bundles.name(found) + " is part of the product " + Bundles.pluginName(found) + "; install another version of that product instead"); } if (file.indexOf('\0') >= 0 || !Files.isReadable(Path.of(file))) {
+        var found = find(bundle);
+        if (Bundles.isPart(found)) {
+            throw new CommandFailedException(Bundles.name(found) + " is part of the product "
+                    + Bundles.pluginName(found) + "; install another version of that product instead");
+        }
+        if (file.indexOf('\0') >= 0 || !Files.isReadable(Path.of(file))) {
             throw new CommandFailedException(
                     "bundle:update " + bundle + ": cannot read " + file + "; give the absolute path of the JAR file");
         }
@@ -79,6 +84,7 @@ public final class UpdateCommand {
         return Arrays.stream(context.getBundles())
                 .filter(bundle ->
                         text.equals(Long.toString(bundle.getBundleId())) || text.equals(bundle.getSymbolicName()))
-                .max(Comparator.comparing((Bundle bundle) -> !Bundles.isPart(bundle)).thenComparing(bundle -> bundle.getState() == Bundle.ACTIVE));
+                .max(Comparator.comparing((Bundle bundle) -> !Bundles.isPart(bundle))
+                        .thenComparing(bundle -> bundle.getState() == Bundle.ACTIVE));
     }
 }

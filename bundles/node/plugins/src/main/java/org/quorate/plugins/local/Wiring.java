@@ -1,10 +1,9 @@
 package org.quorate.plugins.local;
-import java.util.LinkedHashMap;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,15 +43,19 @@ final class Wiring {
     }
 
     /** Resolves hidden bundles without affecting those in use. Returns the reason for each one that does not resolve, causes first. */
-    Map<Bundle, String> resolveOnTrial(Collection<Bundle> successors, Collection<Bundle> old) { rules.onTrial(successors, old);
+    Map<Bundle, String> resolveOnTrial(Collection<Bundle> successors, Collection<Bundle> old) {
+        rules.onTrial(successors, old);
         try {
             framework.resolveBundles(successors);
             var unresolved = new LinkedHashMap<Bundle, String>();
             for (var bundle : successors) {
                 var missing = bundle.getState() == Bundle.INSTALLED ? missing(bundle) : Optional.<String>empty();
                 if (missing.isPresent()) {
-                    unresolved.putFirst( bundle, "it requires " + missing.get() + ", which no bundle provides;"
-                                    + " enable the feature that does, install the provider and its users in one product archive," + " or use a version that was built for this release");
+                    unresolved.putFirst(
+                            bundle,
+                            "it requires " + missing.get() + ", which no bundle provides;"
+                                    + " enable the feature that does, install the provider and its users in one product archive,"
+                                    + " or use a version that was built for this release");
                 } else if (bundle.getState() == Bundle.INSTALLED && !Bundles.isFragment(bundle)) {
                     // A fragment resolves only when its host is refreshed.
                     unresolved.put(
@@ -90,7 +93,9 @@ final class Wiring {
                     .map(bundle -> bundle.adapt(BundleRevision.class))
                     .filter(Objects::nonNull)
                     .flatMap(revision -> revision.getDeclaredCapabilities(HostNamespace.HOST_NAMESPACE).stream())
-                    .filter(requirement::matches).map(capability -> capability.getRevision().getBundle()).filter(host -> WiringRules.isVisible(requirement, host));
+                    .filter(requirement::matches)
+                    .map(capability -> capability.getRevision().getBundle())
+                    .filter(host -> WiringRules.isVisible(requirement, host));
         }
         return framework.findProviders(requirement).stream()
                 .map(capability -> capability.getRevision().getBundle());
@@ -148,16 +153,19 @@ final class Wiring {
     }
 
     /** Describes a requirement on replaced bundles that nothing would satisfy after an exchange. */
-    Optional<String> brokenRequirement(Collection<Bundle> replaced, Collection<Bundle> old, Collection<Bundle> successors) {
-        return replaced.stream().flatMap(Wiring::mandatoryWires)
+    Optional<String> brokenRequirement(
+            Collection<Bundle> replaced, Collection<Bundle> old, Collection<Bundle> successors) {
+        return replaced.stream()
+                .flatMap(Wiring::mandatoryWires)
                 .filter(wire -> !old.contains(wire.getRequirer().getBundle())
                         && bundles.all().contains(wire.getRequirer().getBundle()))
-                .filter(wire -> providers(wire.getRequirement()).filter(provider -> WiringRules.isVisible(wire.getRequirement(), provider))
+                .filter(wire -> providers(wire.getRequirement())
+                        .filter(provider -> WiringRules.isVisible(wire.getRequirement(), provider))
                         .noneMatch(provider -> successors.contains(provider)
                                 || (!old.contains(provider) && bundles.all().contains(provider))))
                 .findFirst()
-                .map(wire ->
-                        Bundles.pluginName(wire.getRequirer().getBundle()) + " requires " + describe(wire.getRequirement()));
+                .map(wire -> Bundles.pluginName(wire.getRequirer().getBundle()) + " requires "
+                        + describe(wire.getRequirement()));
     }
 
     /** Wires stopped bundles again. */

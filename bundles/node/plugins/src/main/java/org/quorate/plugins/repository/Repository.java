@@ -1,34 +1,35 @@
 package org.quorate.plugins.repository;
-import java.security.cert.CertificateFactory;
-import org.quorate.input.Excerpt;
-import javax.net.ssl.HttpsURLConnection;
-import org.quorate.input.LimitedInput;
-import java.nio.file.Files;
-import org.quorate.plugin.Plugins;
-import javax.xml.stream.XMLStreamException;
-import java.util.List;
-import java.net.HttpURLConnection;
-import java.net.UnknownHostException;
-import java.net.URI;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.util.stream.Collectors;
-import java.security.KeyStore;
-import java.util.Comparator;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import java.security.GeneralSecurityException;
-import org.quorate.plugins.rollout.Artifact;
-import javax.net.ssl.TrustManagerFactory;
-import java.io.IOException;
-import java.nio.file.Path;
-import javax.net.ssl.SSLException;
-import org.quorate.plugin.PluginException;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.osgi.framework.Version;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
+import javax.xml.stream.XMLStreamException;
+import org.osgi.framework.Version;
+import org.quorate.input.Excerpt;
+import org.quorate.input.LimitedInput;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugin.Plugins;
 import org.quorate.plugins.repository.RepositoryIndex.Resource;
+import org.quorate.plugins.rollout.Artifact;
 
 /** A directory or an HTTPS server with plugins. All methods block. */
 public final class Repository {
@@ -37,9 +38,13 @@ public final class Repository {
     private static final int TIMEOUT_MILLIS = 30_000;
 
     /** By version, but a qualifier such as rc1 precedes the release. */
-    private static final Comparator<Resource> NEWEST = Comparator.comparing(Resource::version,
-            Comparator.comparing(Version::getMajor).thenComparing(Version::getMinor).thenComparing(Version::getMicro)
-                    .thenComparing(version -> version.getQualifier().isEmpty()).thenComparing(Version::getQualifier));
+    private static final Comparator<Resource> NEWEST = Comparator.comparing(
+            Resource::version,
+            Comparator.comparing(Version::getMajor)
+                    .thenComparing(Version::getMinor)
+                    .thenComparing(Version::getMicro)
+                    .thenComparing(version -> version.getQualifier().isEmpty())
+                    .thenComparing(Version::getQualifier));
 
     private final String location;
     private final URI index;
@@ -54,7 +59,9 @@ public final class Repository {
     public Repository(String location, Optional<String> caFile) throws PluginException {
         this.location = location;
         this.caFile = caFile;
-        var full = location.matches(".*\\.xml(\\.gz)?") ? location : location.replaceFirst("/?$", "/") + RepositoryIndex.FILE;
+        var full = location.matches(".*\\.xml(\\.gz)?")
+                ? location
+                : location.replaceFirst("/?$", "/") + RepositoryIndex.FILE;
         try {
             this.index = full.contains(":/") ? URI.create(full) : Path.of(full).toUri();
         } catch (IllegalArgumentException e) {
@@ -63,22 +70,34 @@ public final class Repository {
     }
 
     /** Returns whether an argument has the form {@code NAME[@VERSION]}, and does not look like a file. */
-public static boolean isName(String argument) { return argument.matches("[\\w-][\\w.-]*(@[\\w.-]+)?") && !argument.matches("(?i).*\\.(jar|zip)"); }
+    public static boolean isName(String argument) {
+        return argument.matches("[\\w-][\\w.-]*(@[\\w.-]+)?") && !argument.matches("(?i).*\\.(jar|zip)");
+    }
 
-/** Returns a version of a plugin, by default the highest. */
+    /** Returns a version of a plugin, by default the highest. */
     public Resource find(String name, Optional<String> version) throws PluginException {
         var all = resources();
-        var named = all.stream().filter(resource -> resource.name().equals(name)).toList();
+        var named =
+                all.stream().filter(resource -> resource.name().equals(name)).toList();
         var found = named.stream()
-                .filter(resource -> version.isEmpty() || (resource.version() + ".").startsWith(version.get().replaceFirst("^([\\d.]+)-", "$1.") + "."))
+                .filter(resource -> version.isEmpty()
+                        || (resource.version() + ".")
+                                .startsWith(version.get().replaceFirst("^([\\d.]+)-", "$1.") + "."))
                 .max(NEWEST);
         if (found.isEmpty()) {
-            var offered = (named.isEmpty() ? all.stream().map(Resource::name) : named.stream().map(Resource::toString)).distinct().collect(Collectors.joining(", "));
-            throw failure("it has no " + name + version.map(wanted -> " " + wanted).orElse("") + (offered.isEmpty() ? "" : ", but " + Excerpt.of(offered, MAX_QUOTE_CHARS))
-                    + "; check the name, or give --repository or the path of a file");
+            var offered = (named.isEmpty()
+                            ? all.stream().map(Resource::name)
+                            : named.stream().map(Resource::toString))
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            throw failure(
+                    "it has no " + name + version.map(wanted -> " " + wanted).orElse("")
+                            + (offered.isEmpty() ? "" : ", but " + Excerpt.of(offered, MAX_QUOTE_CHARS))
+                            + "; check the name, or give --repository or the path of a file");
         }
         if (!Artifact.isDigest(found.get().sha256()) || found.get().url().isEmpty()) {
-            throw failure(found.get() + " has no SHA-256 digest or no URL; create the index with 'quorate plugin index'");
+            throw failure(
+                    found.get() + " has no SHA-256 digest or no URL; create the index with 'quorate plugin index'");
         }
         if (found.get().bytes() > Plugins.MAX_JAR_BYTES) {
             throw failure(found.get() + " is larger than the maximum of " + (Plugins.MAX_JAR_BYTES >> 20) + " MiB");
@@ -91,17 +110,21 @@ public static boolean isName(String argument) { return argument.matches("[\\w-][
             if (isLocal(index) && Files.notExists(Path.of(index)) && Files.isDirectory(Path.of(location))) {
                 return RepositoryIndex.scan(Path.of(location));
             }
-            try (var raw = open(index); var in = index.getPath().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
+            try (var raw = open(index);
+                    var in = index.getPath().endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
                 var content = in.readNBytes(MAX_INDEX_BYTES + 1);
                 if (content.length > MAX_INDEX_BYTES) {
-                    throw failure("the index is larger than the maximum of " + (MAX_INDEX_BYTES >> 20) + " MiB; remove old versions from it");
+                    throw failure("the index is larger than the maximum of " + (MAX_INDEX_BYTES >> 20)
+                            + " MiB; remove old versions from it");
                 }
                 return RepositoryIndex.parse(content);
             }
         } catch (IOException | IllegalArgumentException e) {
             throw unreadable("the index", e);
         } catch (XMLStreamException e) {
-            throw failure("the index is invalid (" + Excerpt.of(String.valueOf(e.getMessage()).replace('\n', ' '), MAX_QUOTE_CHARS) + "); create it with 'quorate plugin index'");
+            throw failure("the index is invalid ("
+                    + Excerpt.of(String.valueOf(e.getMessage()).replace('\n', ' '), MAX_QUOTE_CHARS)
+                    + "); create it with 'quorate plugin index'");
         }
     }
 
@@ -127,7 +150,8 @@ public static boolean isName(String argument) { return argument.matches("[\\w-][
             return Files.newInputStream(Path.of(uri));
         }
         if (!"https".equalsIgnoreCase(uri.getScheme()) || uri.getUserInfo() != null) {
-            throw failure("only https:// URLs without a user name are supported; use HTTPS, or copy the files to a directory");
+            throw failure(
+                    "only https:// URLs without a user name are supported; use HTTPS, or copy the files to a directory");
         }
         var connection = (HttpsURLConnection) uri.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
@@ -157,12 +181,14 @@ public static boolean isName(String argument) { return argument.matches("[\\w-][
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new PluginException("cannot read certificates from " + file + " (" + e + "); give a PEM file on this node");
+            throw new PluginException(
+                    "cannot read certificates from " + file + " (" + e + "); give a PEM file on this node");
         }
     }
 
     private PluginException unreadable(String subject, Exception e) {
-        return failure("cannot read " + subject + " (" + (e instanceof UnknownHostException ? "unknown host " : "") + e.getMessage() + "); "
+        return failure("cannot read " + subject + " (" + (e instanceof UnknownHostException ? "unknown host " : "")
+                + e.getMessage() + "); "
                 + (e instanceof SSLException ? "give the server's CA with --cacert" : "check the location"));
     }
 

@@ -1,29 +1,30 @@
 package org.quorate.plugins.repository;
-import java.nio.file.Files;
-import org.quorate.support.Sha256;
-import java.net.URLEncoder;
-import java.util.HashMap;
-import java.util.Map;
-import javax.xml.stream.XMLStreamException;
-import java.util.List;
-import java.io.OutputStream;
-import java.util.Objects;
-import java.io.ByteArrayInputStream;
-import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.nio.file.Path;
-import javax.xml.stream.XMLStreamConstants;
-import org.quorate.plugins.local.jar.JarChecks;
-import java.util.Locale;
-import javax.xml.stream.XMLStreamReader;
-import org.quorate.plugin.PluginException;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.osgi.framework.Version;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import javax.xml.stream.XMLStreamWriter;
+import org.osgi.framework.Version;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.jar.JarChecks;
+import org.quorate.support.Sha256;
 
 /** Reads and writes the XML format of the OSGi Repository Service. Only the identity and the content of a resource are used. */
 public final class RepositoryIndex {
@@ -57,7 +58,8 @@ public final class RepositoryIndex {
                 var resource = describe(file);
                 var other = resources.put(resource.toString(), resource);
                 if (other != null && !other.sha256.equals(resource.sha256)) {
-                    throw new PluginException(file + " and " + other.url + " are both " + resource + "; delete one of them");
+                    throw new PluginException(
+                            file + " and " + other.url + " are both " + resource + "; delete one of them");
                 }
             }
         }
@@ -68,7 +70,8 @@ public final class RepositoryIndex {
         try {
             var identity = JarChecks.identify(file);
             var url = URLEncoder.encode(file.getFileName().toString(), UTF_8).replace("+", "%20");
-            return new Resource(identity.name(), identity.version(), identity.product(), url, Sha256.hex(file), Files.size(file));
+            return new Resource(
+                    identity.name(), identity.version(), identity.product(), url, Sha256.hex(file), Files.size(file));
         } catch (PluginException e) {
             throw new PluginException(file + ": " + e.getMessage());
         }
@@ -109,7 +112,8 @@ public final class RepositoryIndex {
         attribute(xml, namespace, "String", value);
     }
 
-    private static void attribute(XMLStreamWriter xml, String name, String type, Object value) throws XMLStreamException {
+    private static void attribute(XMLStreamWriter xml, String name, String type, Object value)
+            throws XMLStreamException {
         xml.writeEmptyElement("attribute");
         xml.writeAttribute("name", name);
         xml.writeAttribute("type", type);
@@ -130,9 +134,12 @@ public final class RepositoryIndex {
                 switch (xml.getLocalName()) {
                     case "capability" -> capability = xml.getAttributeValue(null, "namespace");
                     case "requirement" -> capability = "";
-                    case "attribute" -> attributes.putIfAbsent(capability + " " + xml.getAttributeValue(null, "name"),
-                            Objects.requireNonNullElse(xml.getAttributeValue(null, "value"), ""));
-                    case "referral" -> throw new XMLStreamException("referrals to other indexes are not supported", xml.getLocation());
+                    case "attribute" ->
+                        attributes.putIfAbsent(
+                                capability + " " + xml.getAttributeValue(null, "name"),
+                                Objects.requireNonNullElse(xml.getAttributeValue(null, "value"), ""));
+                    case "referral" ->
+                        throw new XMLStreamException("referrals to other indexes are not supported", xml.getLocation());
                     default -> {}
                 }
             } else if (xml.isEndElement() && xml.getLocalName().equals("resource")) {

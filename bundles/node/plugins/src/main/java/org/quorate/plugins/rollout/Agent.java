@@ -27,7 +27,7 @@ public final class Agent {
     public record Sync() implements Action {}
 
     /** Checks whether the node would accept a JAR, or the removal of a plugin. */
- public record Check(String name, Optional<Artifact> target) implements Action {}
+    public record Check(String name, Optional<Artifact> target) implements Action {}
 
     /** Durably marks a plugin as unconfirmed, and then activates the trial's target. */
     public record Try(Trial trial) implements Action {}
@@ -151,8 +151,9 @@ public final class Agent {
             return Optional.empty();
         }
         if (answer.stage() == Answer.Stage.WAITING) {
-            boolean received = current.target().stream().allMatch(jar -> view.own().jars().contains(jar.sha256()));
-return received ? Optional.of(new Check(current.name(), current.target())) : Optional.empty();
+            boolean received =
+                    current.target().stream().allMatch(jar -> view.own().jars().contains(jar.sha256()));
+            return received ? Optional.of(new Check(current.name(), current.target())) : Optional.empty();
         }
         if (answer.stage() == Answer.Stage.CHECKED && current.update().contains(view.self())) {
             return Optional.of(new Try(current));

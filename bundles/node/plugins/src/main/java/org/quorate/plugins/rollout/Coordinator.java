@@ -1,9 +1,9 @@
 package org.quorate.plugins.rollout;
-import java.util.Map;
-import java.util.Objects;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,17 +22,17 @@ public final class Coordinator {
     static final long SETTLE_MILLIS = 1_000;
 
     /** How long the cluster may be without a leader that runs the singletons. */
-static final long LEADER_MILLIS = 45_000;
+    static final long LEADER_MILLIS = 45_000;
 
-private static final int PROGRESS_PERCENT = 20;
+    private static final int PROGRESS_PERCENT = 20;
 
-/**
+    /**
      * What to roll out.
      *
      * @param product whether the new JAR is known to be a product archive
      * @param dryRun whether to stop after the checks
      */
-public record Request(String user, Change change, boolean product, boolean dryRun) {}
+    public record Request(String user, Change change, boolean product, boolean dryRun) {}
 
     /** The phases, in order. */
     public enum Phase {
@@ -45,8 +45,8 @@ public record Request(String user, Change change, boolean product, boolean dryRu
         /** That participant is healthy, and must remain so. */
         SETTLE,
         /** All nodes are updated, and the leader must activate the cluster singletons. */
-SINGLETONS,
-/** The caller must write the change to the cluster file system and report the outcome. */
+        SINGLETONS,
+        /** The caller must write the change to the cluster file system and report the outcome. */
         COMMIT,
         /** The updated nodes return to the committed version, in reverse order. */
         RESTORE,
@@ -64,7 +64,8 @@ SINGLETONS,
     private final List<String> skipped = new ArrayList<>();
     private final List<String> notRestored = new ArrayList<>();
 
-    private Set<Integer> ring = Set.of(); private ClusterHealth health;
+    private Set<Integer> ring = Set.of();
+    private ClusterHealth health;
     private Phase phase = Phase.GATHER;
     private long since;
     private int reportedPercent;
@@ -73,7 +74,9 @@ SINGLETONS,
     /** Starts a rollout, with an id that no other rollout has. */
     public Coordinator(String id, Request request, long now, Consumer<String> progress) {
         this.id = id;
-        this.request = request; this.change = request.change(); this.health = new ClusterHealth(change, Map.of());
+        this.request = request;
+        this.change = request.change();
+        this.health = new ClusterHealth(change, Map.of());
         this.since = now;
         this.progress = progress;
     }
@@ -113,11 +116,19 @@ SINGLETONS,
                 + change.target()
                         .map(jar -> " " + jar.version() + " is active on ")
                         .orElse(" was removed from ")
-                + update.size() + (update.size() == 1 ? " node" : " nodes")
+                + update.size()
+                + (update.size() == 1 ? " node" : " nodes")
                 + (skipped.isEmpty() ? "" : "; not updated yet: " + String.join(", ", skipped)));
-if (change.isCanary()) { progress.accept("to update the other nodes, install it again without --nodes; to end the canary, run plugin:rollback " + change.name()); } }
+        if (change.isCanary()) {
+            progress.accept(
+                    "to update the other nodes, install it again without --nodes; to end the canary, run plugin:rollback "
+                            + change.name());
+        }
+    }
 
-private List<Integer> targets() { return participants.stream().filter(change::covers).toList(); }
+    private List<Integer> targets() {
+        return participants.stream().filter(change::covers).toList();
+    }
 
     /** Reports that the change was not written and never will be. */
     public void commitRefused(long now, ClusterView view, String reason) {
@@ -144,7 +155,8 @@ private List<Integer> targets() { return participants.stream().filter(change::co
         ring = Set.copyOf(view.ring());
         var nodes = new TreeSet<>(ring);
         nodes.addAll(view.names().keySet());
-        nodes.remove(view.self()); nodes.removeIf(node -> !change.covers(node) && view.obstacle(node).isPresent());
+        nodes.remove(view.self());
+        nodes.removeIf(node -> !change.covers(node) && view.obstacle(node).isPresent());
         for (int node : nodes) {
             view.obstacle(node)
                     .ifPresentOrElse(
@@ -156,12 +168,23 @@ private List<Integer> targets() { return participants.stream().filter(change::co
                             () -> participants.add(node));
         }
         participants.add(view.self()); // last, because the update may end the operator's session
-        var outdated = participants.stream().filter(node -> !Objects.requireNonNull(view.reports().get(node)).supportsProducts()).toList();
-if ((request.product() || change.isCanary()) && !outdated.isEmpty()) {
- fail(now, view, "release 0.2.0 supports neither products nor --nodes; upgrade " + names(view, outdated) + " first"); return; }
-if (targets().isEmpty()) { fail(now, view, "none of the canaries can take part; name another node"); return; }
-health = new ClusterHealth(change, Map.copyOf(view.reports()));
-progress.accept("checking "
+        var outdated = participants.stream()
+                .filter(node ->
+                        !Objects.requireNonNull(view.reports().get(node)).supportsProducts())
+                .toList();
+        if ((request.product() || change.isCanary()) && !outdated.isEmpty()) {
+            fail(
+                    now,
+                    view,
+                    "release 0.2.0 supports neither products nor --nodes; upgrade " + names(view, outdated) + " first");
+            return;
+        }
+        if (targets().isEmpty()) {
+            fail(now, view, "none of the canaries can take part; name another node");
+            return;
+        }
+        health = new ClusterHealth(change, Map.copyOf(view.reports()));
+        progress.accept("checking "
                 + change.target()
                         .map(jar -> change.name() + " " + jar.version())
                         .orElse("the removal of " + change.name())
@@ -202,12 +225,15 @@ progress.accept("checking "
             boolean wasHealthy = update.contains(node) && (phase != Phase.UPDATE || node != update.getLast());
             return wasHealthy ? Optional.of("the plugin manager restarted") : Optional.empty();
         }
-        return health.problem(node, report); }
+        return health.problem(node, report);
+    }
 
     private void advance(long now, ClusterView view) {
         if (phase == Phase.CHECK) {
             awaitChecks(now, view);
-        } else if (phase == Phase.SINGLETONS) { awaitSingletons(now, view); } else if (phase == Phase.SETTLE) {
+        } else if (phase == Phase.SINGLETONS) {
+            awaitSingletons(now, view);
+        } else if (phase == Phase.SETTLE) {
             if (now - since >= SETTLE_MILLIS) {
                 progress.accept(view.name(update.getLast()) + ": healthy");
                 updateNext(now, view);
@@ -226,7 +252,10 @@ progress.accept("checking "
         var waiting = participants.stream()
                 .filter(node -> stage(view, node) != Answer.Stage.CHECKED)
                 .toList();
-        if (waiting.isEmpty() && request.dryRun()) { describe(view); phase = Phase.DONE; } else if (waiting.isEmpty()) {
+        if (waiting.isEmpty() && request.dryRun()) {
+            describe(view);
+            phase = Phase.DONE;
+        } else if (waiting.isEmpty()) {
             updateNext(now, view);
         } else if (change.target()
                 .filter(jar -> view.holders(jar.sha256()).isEmpty())
@@ -248,25 +277,46 @@ progress.accept("checking "
     }
 
     private void describe(ClusterView view) {
- for (int node : targets()) {
-  var running = Optional.ofNullable(view.reports().get(node)).flatMap(report -> report.plugin(change.name())).map(PluginState::version);
-  progress.accept(view.name(node) + ": would change from " + running.orElse("none") + " to " + change.target().map(Artifact::version).orElse("none")); }
- progress.accept("dry run: the checks passed, and nothing was changed"); }
+        for (int node : targets()) {
+            var running = Optional.ofNullable(view.reports().get(node))
+                    .flatMap(report -> report.plugin(change.name()))
+                    .map(PluginState::version);
+            progress.accept(view.name(node) + ": would change from " + running.orElse("none") + " to "
+                    + change.target().map(Artifact::version).orElse("none"));
+        }
+        progress.accept("dry run: the checks passed, and nothing was changed");
+    }
 
-private void awaitSingletons(long now, ClusterView view) {
- var leaderless = health.leaderless(view, update);
- if (!leaderless.isEmpty() && now - since <= LEADER_MILLIS) { return; }
- var stuck = leaderless.stream().filter(name -> ClusterHealth.isStandbyEverywhere(view, name)).findFirst();
- if (stuck.isPresent()) { fail(now, view, "no node activated the singletons of " + stuck.get() + " within " + LEADER_MILLIS / 1000 + " s"); return; }
- if (ClusterHealth.lacksLeader(view, change.name(), update, update)) { progress.accept("warning: its singletons were not tested, because no updated node is known to be the leader"); }
- enter(Phase.COMMIT, now); }
+    private void awaitSingletons(long now, ClusterView view) {
+        var leaderless = health.leaderless(view, update);
+        if (!leaderless.isEmpty() && now - since <= LEADER_MILLIS) {
+            return;
+        }
+        var stuck = leaderless.stream()
+                .filter(name -> ClusterHealth.isStandbyEverywhere(view, name))
+                .findFirst();
+        if (stuck.isPresent()) {
+            fail(
+                    now,
+                    view,
+                    "no node activated the singletons of " + stuck.get() + " within " + LEADER_MILLIS / 1000 + " s");
+            return;
+        }
+        if (ClusterHealth.lacksLeader(view, change.name(), update, update)) {
+            progress.accept(
+                    "warning: its singletons were not tested, because no updated node is known to be the leader");
+        }
+        enter(Phase.COMMIT, now);
+    }
 
-private void updateNext(long now, ClusterView view) { var targets = targets(); if (update.size() == targets.size()) { enter(Phase.SINGLETONS, now);
+    private void updateNext(long now, ClusterView view) {
+        var targets = targets();
+        if (update.size() == targets.size()) {
+            enter(Phase.SINGLETONS, now);
             return;
         }
         update.add(targets.get(update.size()));
-        progress.accept(
-                view.name(update.getLast()) + ": updating (" + update.size() + " of " + targets.size() + ")");
+        progress.accept(view.name(update.getLast()) + ": updating (" + update.size() + " of " + targets.size() + ")");
         enter(Phase.UPDATE, now);
     }
 

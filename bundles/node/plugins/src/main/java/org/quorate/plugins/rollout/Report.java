@@ -22,7 +22,8 @@ public record Report(
         Map<String, String> failures,
         Optional<Trial> trial,
         Answer answer,
-        int receivedPercent, boolean supportsProducts) {
+        int receivedPercent,
+        boolean supportsProducts) {
     /** Copies the collections. */
     public Report {
         plugins = List.copyOf(plugins);

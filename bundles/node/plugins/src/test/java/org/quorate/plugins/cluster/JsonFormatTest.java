@@ -1,6 +1,6 @@
 package org.quorate.plugins.cluster;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,21 +31,32 @@ class JsonFormatTest {
                 Map.of("p", "why"),
                 Optional.of(trial),
                 new Answer("id", Stage.FAILED, "problem"),
-                40, true);
+                40,
+                true);
         assertThat(JsonFormat.report(JsonFormat.encode(report))).isEqualTo(report);
         var committed =
                 Map.of("p", new Entry(JAR, Optional.of(JAR), true), "q", new Entry(JAR, Optional.empty(), false));
         assertThat(JsonFormat.committed(JsonFormat.encode(committed))).isEqualTo(committed);
     }
 
-    @Test void aReleaseWithoutCanariesSeesOnlyTheStableVersion() {
-var next = new Artifact("2.0.0", "b".repeat(64), 7);
-var committed = Map.of("p", new Entry(next, Optional.of(JAR), true, Set.of(2, -1)), "q", new Entry(next, Optional.empty(), true, Set.of(1)));
-var encoded = JsonFormat.encode(committed);
-assertThat(JsonFormat.committed(encoded)).isEqualTo(committed);
-assertThat(JsonFormat.committed(new String(encoded, UTF_8).replace("canaries", "unknown").getBytes(UTF_8))).isEqualTo(Map.of("p", new Entry(JAR, Optional.empty(), false))); }
+    @Test
+    void aReleaseWithoutCanariesSeesOnlyTheStableVersion() {
+        var next = new Artifact("2.0.0", "b".repeat(64), 7);
+        var committed = Map.of(
+                "p",
+                new Entry(next, Optional.of(JAR), true, Set.of(2, -1)),
+                "q",
+                new Entry(next, Optional.empty(), true, Set.of(1)));
+        var encoded = JsonFormat.encode(committed);
+        assertThat(JsonFormat.committed(encoded)).isEqualTo(committed);
+        assertThat(JsonFormat.committed(new String(encoded, UTF_8)
+                        .replace("canaries", "unknown")
+                        .getBytes(UTF_8)))
+                .isEqualTo(Map.of("p", new Entry(JAR, Optional.empty(), false)));
+    }
 
-@Test void anInvalidStateIsNeverReadAsEmpty() {
+    @Test
+    void anInvalidStateIsNeverReadAsEmpty() {
         var path =
                 "{\"plugins\":{\"p\":{\"reversible\":true,\"current\":{\"version\":\"1\",\"bytes\":1,\"sha256\":\"../x\"}}}}";
         for (var text :

@@ -1,14 +1,16 @@
 package org.quorate.plugins.local;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.zip.ZipEntry;
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.zip.ZipOutputStream;
-import java.util.ArrayList;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /** Builds product archives. */
 public final class Archive {

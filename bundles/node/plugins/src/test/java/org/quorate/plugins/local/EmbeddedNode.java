@@ -1,5 +1,4 @@
 package org.quorate.plugins.local;
-import org.quorate.node.demand.NodeFeatures;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.apache.felix.framework.Felix;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.quorate.node.demand.NodeFeatures;
 
 /** A framework in this process with a {@link Deployer}, started in the same steps as the launcher's. */
 final class EmbeddedNode {
@@ -33,7 +33,9 @@ final class EmbeddedNode {
                 "org.quorate.*",
                 Constants.FRAMEWORK_BUNDLE_PARENT,
                 Constants.FRAMEWORK_BUNDLE_PARENT_FRAMEWORK,
-                NodeFeatures.KNOWN, "core,rest", "felix.service.urlhandlers",
+                NodeFeatures.KNOWN,
+                "core,rest",
+                "felix.service.urlhandlers",
                 "false"));
         felix.start();
         var builtIns = new ArrayList<Bundle>();

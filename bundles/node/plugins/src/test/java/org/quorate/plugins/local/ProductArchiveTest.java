@@ -1,19 +1,21 @@
 package org.quorate.plugins.local;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Arrays;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.jar.JarFile;
-import org.quorate.plugins.local.jar.JarChecks;
-import java.nio.file.Files;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.quorate.plugin.PluginException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.jar.JarFile;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.jar.JarChecks;
 
 class ProductArchiveTest {
     @TempDir
@@ -24,7 +26,9 @@ class ProductArchiveTest {
     }
 
     private static void assertRefused(Path file, String reason) {
-        assertThatThrownBy(() -> JarChecks.read(file, Optional.empty())).isInstanceOf(PluginException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> JarChecks.read(file, Optional.empty()))
+                .isInstanceOf(PluginException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
@@ -36,11 +40,14 @@ class ProductArchiveTest {
                   'extensions': {'x': {'type': 'text', 'text': []}},
                   'configurations': {'acme': {'port:Integer': '${port}', 'text': '${other}'}} }
                 // the end""";
-        var product = JarChecks.read(archive().entry("feature.json", text.replace("\n", "\r\n")).write(), Optional.empty());
+        var product = JarChecks.read(
+                archive().entry("feature.json", text.replace("\n", "\r\n")).write(), Optional.empty());
         assertThat(product).hasToString("acme 1.2.0.rc_1");
         try (var head = new JarFile(product.head().toFile())) {
-            assertThat(head.getManifest().getMainAttributes().getValue("Bundle-Description")).isEqualTo("two Import-Package: lines");
-            assertThat(head.getInputStream(head.getEntry("defaults.json"))).hasContent("{\"acme\":{\"port:Integer\":\"443\",\"text\":\"${other}\"}}");
+            assertThat(head.getManifest().getMainAttributes().getValue("Bundle-Description"))
+                    .isEqualTo("two Import-Package: lines");
+            assertThat(head.getInputStream(head.getEntry("defaults.json")))
+                    .hasContent("{\"acme\":{\"port:Integer\":\"443\",\"text\":\"${other}\"}}");
         }
     }
 
@@ -69,15 +76,26 @@ class ProductArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"../x,leads outside", "/etc/x,leads outside", "bundles/../../x,leads outside", "a\\..\\x,leads outside", "C:x,leads outside",
-        "bundles/b-1.jar,is not listed", "bundles/a-1.jar,bundles/a-1.jar: the file is truncated"})
+    @CsvSource({
+        "../x,leads outside",
+        "/etc/x,leads outside",
+        "bundles/../../x,leads outside",
+        "a\\..\\x,leads outside",
+        "C:x,leads outside",
+        "bundles/b-1.jar,is not listed",
+        "bundles/a-1.jar,bundles/a-1.jar: the file is truncated"
+    })
     void refusesAnInvalidEntry(String path, String reason) throws Exception {
         assertRefused(archive().entry(path, "text").write(), reason);
     }
 
     @Test
     void refusesABaseDirectory() throws Exception {
-        assertRefused(new Archive(directory, "acme", "1").entry("acme/feature.json", "{}").write(), "without a base directory");
+        assertRefused(
+                new Archive(directory, "acme", "1")
+                        .entry("acme/feature.json", "{}")
+                        .write(),
+                "without a base directory");
     }
 
     @Test

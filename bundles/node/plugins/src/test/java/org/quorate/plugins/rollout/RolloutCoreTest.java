@@ -54,43 +54,86 @@ class RolloutCoreTest {
         assertThat(cluster.changes).isEmpty();
     }
 
-    @Test void aRemovalThatOneNodeRefusesChangesNoNode() {
-cluster.node(3).refuses = "none"; cluster.node(1).begin(Change.remove(PLUGIN, cluster.entry().orElseThrow()));
-assertThat(cluster.finish()).endsWith("n3: injected failure; nothing was changed"); assertThat(cluster.changes).isEmpty(); }
+    @Test
+    void aRemovalThatOneNodeRefusesChangesNoNode() {
+        cluster.node(3).refuses = "none";
+        cluster.node(1).begin(Change.remove(PLUGIN, cluster.entry().orElseThrow()));
+        assertThat(cluster.finish()).endsWith("n3: injected failure; nothing was changed");
+        assertThat(cluster.changes).isEmpty();
+    }
 
-@Test void aDryRunChecksAllNodesAndLeavesNothing() {
-cluster.dryRun = true; cluster.node(1).install(2);
-assertThat(cluster.finish()).isEqualTo("done"); assertThat(cluster.progress).contains("n3: would change from v1 to v2");
-cluster.node(3).refuses = "v2"; cluster.node(1).install(2);
-assertThat(cluster.finish()).contains("n3: injected failure"); assertThat(cluster.changes).isEmpty();
-assertThat(cluster.nodes).allMatch(node -> node.jars.size() == 1); }
+    @Test
+    void aDryRunChecksAllNodesAndLeavesNothing() {
+        cluster.dryRun = true;
+        cluster.node(1).install(2);
+        assertThat(cluster.finish()).isEqualTo("done");
+        assertThat(cluster.progress).contains("n3: would change from v1 to v2");
+        cluster.node(3).refuses = "v2";
+        cluster.node(1).install(2);
+        assertThat(cluster.finish()).contains("n3: injected failure");
+        assertThat(cluster.changes).isEmpty();
+        assertThat(cluster.nodes).allMatch(node -> node.jars.size() == 1);
+    }
 
-@Test void aCanaryIsExtendedReplacedPromotedAndRolledBackToTheStableVersion() {
-cluster.node(1).install(2, 3); cluster.finish(); assertThat(cluster.versions()).containsExactly("v1", "v1", "v2");
-cluster.node(1).install(3, 2); cluster.finish(); assertThat(cluster.versions()).containsExactly("v1", "v3", "v3");
-cluster.changes.clear(); cluster.node(2).install(3); cluster.finish(); assertThat(cluster.changes).containsExactly("n1 v3");
-cluster.node(1).begin(Change.rollback(PLUGIN, cluster.entry().orElseThrow())); cluster.finish(); assertThat(cluster.versions()).containsOnly("v1"); }
+    @Test
+    void aCanaryIsExtendedReplacedPromotedAndRolledBackToTheStableVersion() {
+        cluster.node(1).install(2, 3);
+        cluster.finish();
+        assertThat(cluster.versions()).containsExactly("v1", "v1", "v2");
+        cluster.node(1).install(3, 2);
+        cluster.finish();
+        assertThat(cluster.versions()).containsExactly("v1", "v3", "v3");
+        cluster.changes.clear();
+        cluster.node(2).install(3);
+        cluster.finish();
+        assertThat(cluster.changes).containsExactly("n1 v3");
+        cluster.node(1).begin(Change.rollback(PLUGIN, cluster.entry().orElseThrow()));
+        cluster.finish();
+        assertThat(cluster.versions()).containsOnly("v1");
+    }
 
-@Test void aCanaryNeedsAnOnlineNodeAndTheCurrentRelease() {
-cluster.node(3).crash(); cluster.node(1).install(2, 3); assertThat(cluster.finish()).contains("none of the canaries can take part");
-cluster.node(2).supportsProducts = false; cluster.run(50); cluster.node(1).install(2, 1); assertThat(cluster.finish()).contains("upgrade n2 first");
-assertThat(cluster.changes).isEmpty(); }
+    @Test
+    void aCanaryNeedsAnOnlineNodeAndTheCurrentRelease() {
+        cluster.node(3).crash();
+        cluster.node(1).install(2, 3);
+        assertThat(cluster.finish()).contains("none of the canaries can take part");
+        cluster.node(2).supportsProducts = false;
+        cluster.run(50);
+        cluster.node(1).install(2, 1);
+        assertThat(cluster.finish()).contains("upgrade n2 first");
+        assertThat(cluster.changes).isEmpty();
+    }
 
-@Test void aSingletonThatFailsOnTheNextLeaderRollsBack() {
-cluster.hasSingleton = true; cluster.failsAsLeader = "v2"; cluster.node(1).install(2);
-cluster.runUntil(() -> cluster.progress.contains("n1: healthy")); cluster.run(130); cluster.leader = 3;
-assertThat(cluster.finish()).contains("n3: the plugin is faulty"); assertThat(cluster.versions()).containsOnly("v1"); }
+    @Test
+    void aSingletonThatFailsOnTheNextLeaderRollsBack() {
+        cluster.hasSingleton = true;
+        cluster.failsAsLeader = "v2";
+        cluster.node(1).install(2);
+        cluster.runUntil(() -> cluster.progress.contains("n1: healthy"));
+        cluster.run(130);
+        cluster.leader = 3;
+        assertThat(cluster.finish()).contains("n3: the plugin is faulty");
+        assertThat(cluster.versions()).containsOnly("v1");
+    }
 
-@Test void aHealthySingletonMayMoveButMustRunSomewhere() {
-cluster.hasSingleton = true; cluster.node(1).install(2);
-assertThat(cluster.finish()).contains("no node activated the singletons");
-cluster.node(1).install(2);
-for (int move = 0; move < 40; move++) { cluster.leader = move % 4; cluster.run(7); }
-assertThat(cluster.finish()).isEqualTo("done");
-cluster.node(1).install(3, 1); assertThat(cluster.finish()).isEqualTo("done");
-assertThat(cluster.progress).anyMatch(line -> line.contains("singletons were not tested")); }
+    @Test
+    void aHealthySingletonMayMoveButMustRunSomewhere() {
+        cluster.hasSingleton = true;
+        cluster.node(1).install(2);
+        assertThat(cluster.finish()).contains("no node activated the singletons");
+        cluster.node(1).install(2);
+        for (int move = 0; move < 40; move++) {
+            cluster.leader = move % 4;
+            cluster.run(7);
+        }
+        assertThat(cluster.finish()).isEqualTo("done");
+        cluster.node(1).install(3, 1);
+        assertThat(cluster.finish()).isEqualTo("done");
+        assertThat(cluster.progress).anyMatch(line -> line.contains("singletons were not tested"));
+    }
 
-@Test void aFailureRollsBackInReverseOrder() {
+    @Test
+    void aFailureRollsBackInReverseOrder() {
         cluster.node(1).cannotStart = "v2";
         cluster.node(1).install(2);
         assertThat(cluster.finish()).endsWith("n1: injected failure; all nodes were rolled back");
@@ -190,14 +233,20 @@ assertThat(cluster.progress).anyMatch(line -> line.contains("singletons were not
                 node.connected = true;
             });
             nodes.finish();
-            var version = nodes.nodes.stream().map(node -> nodes.entry().flatMap(entry -> entry.target(node.id)).map(Artifact::version).orElse("none")).toList();
+            var version = nodes.nodes.stream()
+                    .map(node -> nodes.entry()
+                            .flatMap(entry -> entry.target(node.id))
+                            .map(Artifact::version)
+                            .orElse("none"))
+                    .toList();
             var jars = nodes.entry().stream()
                     .flatMap(entry -> entry.artifacts().stream())
                     .map(Artifact::sha256)
                     .collect(Collectors.toSet());
             BooleanSupplier converged = () -> nodes.nodes.stream()
-                    .allMatch(node ->
-                            node.version().equals(version.get(node.id - 1)) && node.jars.equals(jars) && node.unconfirmed.isEmpty());
+                    .allMatch(node -> node.version().equals(version.get(node.id - 1))
+                            && node.jars.equals(jars)
+                            && node.unconfirmed.isEmpty());
             for (int i = 0; i < 500 && !converged.getAsBoolean(); i++) {
                 nodes.run(100);
             }
@@ -228,7 +277,8 @@ assertThat(cluster.progress).anyMatch(line -> line.contains("singletons were not
             case 2 ->
                 nodes.entry().filter(Entry::reversible).ifPresent(entry -> node.begin(Change.rollback(PLUGIN, entry)));
             case 3 -> nodes.entry().ifPresent(entry -> node.begin(Change.remove(PLUGIN, entry)));
-            case 4, 5 -> node.install(round); case 6 -> node.install(round, 1 + round % nodes.nodes.size());
+            case 4, 5 -> node.install(round);
+            case 6 -> node.install(round, 1 + round % nodes.nodes.size());
             default ->
                 nodes.nodes.forEach(each -> {
                     each.up = true;

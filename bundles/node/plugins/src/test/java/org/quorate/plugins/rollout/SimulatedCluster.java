@@ -33,7 +33,10 @@ final class SimulatedCluster {
     /** The probability that an action or a commit fails. */
     double failureRate;
 
-boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
+    boolean dryRun;
+    boolean hasSingleton;
+    int leader;
+    String failsAsLeader = "";
 
     private long now = -100_000;
     private int rollouts;
@@ -48,7 +51,8 @@ boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
         boolean up = true;
         boolean connected = true;
         boolean safeMode;
-        boolean hasManager = true; boolean supportsProducts = true;
+        boolean hasManager = true;
+        boolean supportsProducts = true;
 
         /** Versions that this node refuses in the check, cannot start, runs with a fault, or that block its ring. */
         String refuses = "", cannotStart = "", faultyWith = "", stallsWith = "";
@@ -86,7 +90,13 @@ boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
                             PLUGIN,
                             jar.version(),
                             jar.sha256(),
-                            jar.version().equals(faultyWith) || (id == leader && jar.version().equals(failsAsLeader)) ? "faulty" : "active", "cluster", "", !hasSingleton ? "" : id == leader ? "leading" : "standby"))
+                            jar.version().equals(faultyWith)
+                                            || (id == leader && jar.version().equals(failsAsLeader))
+                                    ? "faulty"
+                                    : "active",
+                            "cluster",
+                            "",
+                            !hasSingleton ? "" : id == leader ? "leading" : "standby"))
                     .stream()
                     .toList();
             return new Report(
@@ -95,7 +105,9 @@ boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
                     jars,
                     agent.failures(),
                     Optional.ofNullable(coordinator).flatMap(Coordinator::trial),
-                    agent.answer(), 0, supportsProducts);
+                    agent.answer(),
+                    0,
+                    supportsProducts);
         }
 
         private ClusterView view() {
@@ -162,7 +174,8 @@ boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
                     replica = works ? committed : replica;
                     yield works;
                 }
-                case Agent.Check check -> !check.target().map(Artifact::version).orElse("none").equals(refuses);
+                case Agent.Check check ->
+                    !check.target().map(Artifact::version).orElse("none").equals(refuses);
                 case Agent.Try(var trial) -> activate(trial.target());
                 case Agent.Converge converge -> {
                     boolean done = activate(converge.target());
@@ -209,7 +222,11 @@ boolean dryRun; boolean hasSingleton; int leader; String failsAsLeader = "";
         void begin(Change wanted) {
             if (up && coordinator == null) {
                 change = wanted;
-                coordinator = new Coordinator("r" + ++rollouts, new Coordinator.Request("root@pam", wanted, false, dryRun), now, progress::add);
+                coordinator = new Coordinator(
+                        "r" + ++rollouts,
+                        new Coordinator.Request("root@pam", wanted, false, dryRun),
+                        now,
+                        progress::add);
             }
         }
 

@@ -33,6 +33,10 @@ final class PluginJar {
             throw new IllegalArgumentException("the plugin " + source.toAbsolutePath()
                     + " does not exist; name a JAR file, or a directory such as target/classes");
         }
+        if (source.toString().endsWith(".zip")) {
+            throw new IllegalArgumentException(
+                    source + " is not a bundle; to test a product, run plugin:install on a node");
+        }
         var content = Files.isDirectory(source) ? pack(source) : Files.readAllBytes(source);
         try (var jar = new JarInputStream(new ByteArrayInputStream(content), false)) {
             var manifest = jar.getManifest();

@@ -1,14 +1,14 @@
 package org.quorate.plugins.local.jar;
-import java.util.jar.JarEntry;
-import java.util.List;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -25,14 +25,16 @@ public final class JarChecks {
     private static final long MAX_EXPANDED_BYTES = 1L << 30;
 
     /** The name and version of a bundle or a product. */
-public record Identity(String name, Version version, boolean product) {}
+    public record Identity(String name, Version version, boolean product) {}
 
-private interface Reading<T> { T from(JarFile jar, Attributes headers) throws IOException, PluginException; }
+    private interface Reading<T> {
+        T from(JarFile jar, Attributes headers) throws IOException, PluginException;
+    }
 
-/** The bytes read so far, including those of nested JARs. */
-private long total;
+    /** The bytes read so far, including those of nested JARs. */
+    private long total;
 
-private JarChecks() {}
+    private JarChecks() {}
 
     /**
      * Reads the whole file. The bundles of a product are extracted into the same directory; the archive's signature covers them.
@@ -41,55 +43,73 @@ private JarChecks() {}
      * @throws PluginException with the problem and the remedy; the caller adds the name of the file
      */
     public static PluginJar read(Path file, Optional<Path> trustStore) throws PluginException {
-var checks = new JarChecks();
-return open(file, (jar, headers) -> {
- boolean product = isProduct(jar, headers);
- if (product) { ProductArchive.checkDirectory(file, jar); }
- checks.readEntries(jar);
- var signers = Signatures.signers(jar);
- var checked = product ? ProductArchive.read(file, jar, checks) : bundle(file, headers);
- if (trustStore.isPresent()) { TrustStore.read(trustStore.get()).check(signers); }
- return checked;
-}); }
+        var checks = new JarChecks();
+        return open(file, (jar, headers) -> {
+            boolean product = isProduct(jar, headers);
+            if (product) {
+                ProductArchive.checkDirectory(file, jar);
+            }
+            checks.readEntries(jar);
+            var signers = Signatures.signers(jar);
+            var checked = product ? ProductArchive.read(file, jar, checks) : bundle(file, headers);
+            if (trustStore.isPresent()) {
+                TrustStore.read(trustStore.get()).check(signers);
+            }
+            return checked;
+        });
+    }
 
-/** Reads only the name and the version. */
-public static Identity identify(Path file) throws PluginException {
- return open(file, (jar, headers) -> {
-  if (!isProduct(jar, headers)) { return new Identity(name(headers), version(headers), false); }
-  var feature = FeatureDescriptor.read(jar);
-  return new Identity(feature.name(), feature.version(), true);
- }); }
+    /** Reads only the name and the version. */
+    public static Identity identify(Path file) throws PluginException {
+        return open(file, (jar, headers) -> {
+            if (!isProduct(jar, headers)) {
+                return new Identity(name(headers), version(headers), false);
+            }
+            var feature = FeatureDescriptor.read(jar);
+            return new Identity(feature.name(), feature.version(), true);
+        });
+    }
 
-PluginJar.Part part(Path file, List<String> features) throws PluginException {
- return open(file, (jar, headers) -> {
-  readEntries(jar);
-  var _ = Signatures.signers(jar);
-  var bundle = bundle(file, headers);
-  boolean library = headers.getValue("Service-Component") == null && !bundle.imports().contains("org.quorate.");
-  return new PluginJar.Part(bundle, library, features);
- }); }
+    PluginJar.Part part(Path file, List<String> features) throws PluginException {
+        return open(file, (jar, headers) -> {
+            readEntries(jar);
+            var _ = Signatures.signers(jar);
+            var bundle = bundle(file, headers);
+            boolean library = headers.getValue("Service-Component") == null
+                    && !bundle.imports().contains("org.quorate.");
+            return new PluginJar.Part(bundle, library, features);
+        });
+    }
 
-private static boolean isProduct(JarFile jar, Attributes headers) throws PluginException {
- if (headers.getValue(Constants.BUNDLE_SYMBOLICNAME) != null) { return false; }
- boolean described = jar.getEntry(FeatureDescriptor.FILE) != null;
- if (!described && jar.stream().map(JarEntry::getName).anyMatch(name -> name.startsWith("bundles/") || name.endsWith("/" + FeatureDescriptor.FILE))) {
-  throw new PluginException("the archive has no " + FeatureDescriptor.FILE + " at its top level; rebuild it with that file, and without a base directory");
- }
- return described; }
+    private static boolean isProduct(JarFile jar, Attributes headers) throws PluginException {
+        if (headers.getValue(Constants.BUNDLE_SYMBOLICNAME) != null) {
+            return false;
+        }
+        boolean described = jar.getEntry(FeatureDescriptor.FILE) != null;
+        if (!described
+                && jar.stream()
+                        .map(JarEntry::getName)
+                        .anyMatch(name -> name.startsWith("bundles/") || name.endsWith("/" + FeatureDescriptor.FILE))) {
+            throw new PluginException("the archive has no " + FeatureDescriptor.FILE
+                    + " at its top level; rebuild it with that file, and without a base directory");
+        }
+        return described;
+    }
 
-private static PluginJar bundle(Path file, Attributes headers) throws PluginException, IOException {
- var imports = Objects.requireNonNullElse(headers.getValue(Constants.IMPORT_PACKAGE), "");
- return new PluginJar(file, name(headers), version(headers), Sha256.hex(file), imports, file, List.of()); }
+    private static PluginJar bundle(Path file, Attributes headers) throws PluginException, IOException {
+        var imports = Objects.requireNonNullElse(headers.getValue(Constants.IMPORT_PACKAGE), "");
+        return new PluginJar(file, name(headers), version(headers), Sha256.hex(file), imports, file, List.of());
+    }
 
-private static <T> T open(Path file, Reading<T> reading) throws PluginException {
- try (var jar = new JarFile(file.toFile(), true)) {
-  var manifest = jar.getManifest();
-  return reading.from(jar, manifest == null ? new Attributes() : manifest.getMainAttributes());
+    private static <T> T open(Path file, Reading<T> reading) throws PluginException {
+        try (var jar = new JarFile(file.toFile(), true)) {
+            var manifest = jar.getManifest();
+            return reading.from(jar, manifest == null ? new Attributes() : manifest.getMainAttributes());
         } catch (SecurityException e) {
             throw Signatures.tampered(String.valueOf(e.getMessage()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new PluginException(
-                    "the file is truncated or is not a JAR or ZIP file (" + e.getMessage() + "); copy the complete file again");
+            throw new PluginException("the file is truncated or is not a JAR or ZIP file (" + e.getMessage()
+                    + "); copy the complete file again");
         }
     }
 
@@ -97,7 +117,7 @@ private static <T> T open(Path file, Reading<T> reading) throws PluginException 
     private void readEntries(JarFile jar) throws IOException, PluginException {
         var names = new HashSet<String>();
         var buffer = new byte[64 * 1024];
-        
+
         for (var entry : Collections.list(jar.entries())) {
             if (!names.add(entry.getName()) && !entry.isDirectory()) {
                 throw new PluginException("the JAR contains " + entry.getName() + " twice; rebuild it");
@@ -146,5 +166,7 @@ private static <T> T open(Path file, Reading<T> reading) throws PluginException 
         }
     }
 
-static boolean isName(String name) { return name.length() <= MAX_NAME_CHARS && NAME.matcher(name).matches(); }
+    static boolean isName(String name) {
+        return name.length() <= MAX_NAME_CHARS && NAME.matcher(name).matches();
+    }
 }

@@ -1,9 +1,9 @@
 package org.quorate.plugins.local.jar;
-import java.util.stream.Stream;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.osgi.framework.Version;
 
 /**
@@ -15,7 +15,8 @@ import org.osgi.framework.Version;
  * @param head the bundle that has this name; for a product, it is generated
  * @param parts the other bundles of a product, in start order; otherwise empty
  */
-public record PluginJar(Path file, String name, Version version, String sha256, String imports, Path head, List<Part> parts) {
+public record PluginJar(
+        Path file, String name, Version version, String sha256, String imports, Path head, List<Part> parts) {
     /**
      * A bundle of a product.
      *
@@ -41,7 +42,10 @@ public record PluginJar(Path file, String name, Version version, String sha256, 
 
     /** Returns the symbolic names of the parts that must not run twice on a node. */
     public List<String> exclusiveParts() {
-        return parts.stream().filter(part -> !part.library).map(part -> part.jar.name).toList();
+        return parts.stream()
+                .filter(part -> !part.library)
+                .map(part -> part.jar.name)
+                .toList();
     }
 
     /** Returns whether the bundle, or one of the product's, imports a package. */

@@ -1,5 +1,4 @@
 package org.quorate.plugins.local.jar;
-import org.quorate.plugins.local.Archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.Archive;
 
 @Tag("slow")
 class JarChecksTest {
@@ -65,12 +65,15 @@ class JarChecksTest {
                         .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(signed))));
     }
 
-    @Test void theSignatureOfAProductCoversItsUnsignedBundles() throws Exception {
-var archive = new Archive(directory, "acme", "1").with("library", "1").write();
-assertRefused(archive, trust("ca"), "not signed");
-assertThat(JarChecks.read(sign("vendor", archive), trust("ca")).parts()).hasSize(1); }
+    @Test
+    void theSignatureOfAProductCoversItsUnsignedBundles() throws Exception {
+        var archive = new Archive(directory, "acme", "1").with("library", "1").write();
+        assertRefused(archive, trust("ca"), "not signed");
+        assertThat(JarChecks.read(sign("vendor", archive), trust("ca")).parts()).hasSize(1);
+    }
 
-@Test void refusesEveryTruncation() throws Exception {
+    @Test
+    void refusesEveryTruncation() throws Exception {
         var content = Files.readAllBytes(unsigned);
         for (int length = 0; length < content.length; length += 7) {
             assertRefused(
@@ -167,11 +170,14 @@ assertThat(JarChecks.read(sign("vendor", archive), trust("ca")).parts()).hasSize
                 "-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n"));
     }
 
-    private static Path sign(String alias) throws Exception { return sign(alias, unsigned); }
+    private static Path sign(String alias) throws Exception {
+        return sign(alias, unsigned);
+    }
 
-private static Path sign(String alias, Path source) throws Exception {
+    private static Path sign(String alias, Path source) throws Exception {
         var key = (KeyStore.PrivateKeyEntry) keys.getEntry(alias, new KeyStore.PasswordProtection(PASSWORD));
-        var file = directory.resolve(alias + "-" + source.getFileName()); try (var in = new ZipFile(source.toFile());
+        var file = directory.resolve(alias + "-" + source.getFileName());
+        try (var in = new ZipFile(source.toFile());
                 var out = Files.newOutputStream(file)) {
             new JarSigner.Builder(key).build().sign(in, out);
         }

@@ -1,15 +1,14 @@
 package org.quorate.node.runtime.feature;
-import java.util.Map;
-import org.quorate.support.ProductPart;
-import java.util.TreeMap;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.osgi.framework.Bundle;
@@ -20,6 +19,7 @@ import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
+import org.quorate.support.ProductPart;
 
 /** Installs, starts and removes the bundles of features. */
 public record FeatureBundles(BundleContext context) {
@@ -79,18 +79,28 @@ public record FeatureBundles(BundleContext context) {
     List<Bundle> installed(List<Jar> jars) {
         var names = jars.stream().map(Jar::symbolicName).toList();
         return Arrays.stream(context.getBundles())
-                .filter(bundle -> names.contains(String.valueOf(bundle.getSymbolicName())) && ProductPart.at(bundle.getLocation()).isEmpty()).toList(); }
+                .filter(bundle -> names.contains(String.valueOf(bundle.getSymbolicName()))
+                        && ProductPart.at(bundle.getLocation()).isEmpty())
+                .toList();
+    }
 
-/** Returns the bundles of products that need more than these features. */
-List<Bundle> partsBeyond(Set<String> features) {
- return Arrays.stream(context.getBundles()).filter(bundle -> ProductPart.at(bundle.getLocation()).filter(part -> !features.containsAll(part.features())).isPresent()).toList(); }
+    /** Returns the bundles of products that need more than these features. */
+    List<Bundle> partsBeyond(Set<String> features) {
+        return Arrays.stream(context.getBundles())
+                .filter(bundle -> ProductPart.at(bundle.getLocation())
+                        .filter(part -> !features.containsAll(part.features()))
+                        .isPresent())
+                .toList();
+    }
 
-/** Returns the bundles that represent the installed products, by name. */
-Map<String, Bundle> products() {
- var products = new TreeMap<String, Bundle>();
- Arrays.stream(context.getBundles()).filter(bundle -> bundle.getHeaders("").get(ProductPart.HEADER) != null)
-  .forEach(head -> products.putIfAbsent(head.getSymbolicName(), head));
- return products; }
+    /** Returns the bundles that represent the installed products, by name. */
+    Map<String, Bundle> products() {
+        var products = new TreeMap<String, Bundle>();
+        Arrays.stream(context.getBundles())
+                .filter(bundle -> bundle.getHeaders("").get(ProductPart.HEADER) != null)
+                .forEach(head -> products.putIfAbsent(head.getSymbolicName(), head));
+        return products;
+    }
 
     /** Stops and uninstalls the bundles, and waits until the framework has released their classes. */
     void remove(List<Bundle> bundles) throws BundleException, InterruptedException {

@@ -1,6 +1,4 @@
 package org.quorate.node.runtime.feature;
-import org.quorate.support.ProductPart;
-import org.quorate.node.demand.NodeFeatures;
 
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -16,9 +14,11 @@ import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceReference;
 import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.node.mode.FeatureUsage;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
+import org.quorate.support.ProductPart;
 
 /** Enables and disables features of the running node. Thread safe. */
 final class FeatureChanges {
@@ -68,7 +68,8 @@ final class FeatureChanges {
         var after = selection.removing(before, names);
         var jars = onlyIn(selection.index(), before, after);
         jars.removeAll(selection.passiveJars());
-        var leaving = new ArrayList<>(bundles.installed(jars)); leaving.addAll(bundles.partsBeyond(after));
+        var leaving = new ArrayList<>(bundles.installed(jars));
+        leaving.addAll(bundles.partsBeyond(after));
         for (var subsystem : Subsystem.values()) {
             if (before.contains(subsystem.feature()) && !after.contains(subsystem.feature())) {
                 var reason = demands.usage(subsystem);
@@ -119,7 +120,10 @@ final class FeatureChanges {
         return users.stream()
                 .filter(user -> !leaving.contains(user) && user.getState() != Bundle.UNINSTALLED)
                 .findFirst()
-                .map(user -> ProductPart.at(user.getLocation()).map(ProductPart::product).orElse(user.getSymbolicName()) + " uses " + name + "; remove that plugin, see plugin:list");
+                .map(user -> ProductPart.at(user.getLocation())
+                                .map(ProductPart::product)
+                                .orElse(user.getSymbolicName()) + " uses " + name
+                        + "; remove that plugin, see plugin:list");
     }
 
     private Optional<String> ask(ServiceReference<?> service) {
@@ -138,7 +142,8 @@ final class FeatureChanges {
 
     private void record(Set<String> features) {
         FeatureBundles.setRunning(features);
-        onChange.run(); demands.find(NodeFeatures.Listener.class).ifPresent(NodeFeatures.Listener::featuresChanged);
+        onChange.run();
+        demands.find(NodeFeatures.Listener.class).ifPresent(NodeFeatures.Listener::featuresChanged);
         System.getLogger(FeatureChanges.class.getName()).log(Level.INFO, "features: {0}", String.join(", ", features));
     }
 

@@ -1,6 +1,4 @@
 package org.quorate.node.runtime.feature;
-import org.osgi.framework.Bundle;
-import org.osgi.framework.Constants;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +8,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -30,7 +30,8 @@ import org.quorate.spi.rest.Field;
 /** Lists, enables and disables the features of this node. */
 @Component
 public final class FeatureOperations implements OperationProvider {
-    private final FeatureChanges changes; private final FeatureBundles bundles;
+    private final FeatureChanges changes;
+    private final FeatureBundles bundles;
 
     /** A feature. Its state is {@code enabled}, {@code disabled}, or {@code unavailable} with the options of this node. */
     public record FeatureState(String name, String state, List<String> requires, String description) {}
@@ -39,7 +40,8 @@ public final class FeatureOperations implements OperationProvider {
     @Activate
     public FeatureOperations(
             BundleContext context, @Reference Demands demands, @Reference StartAnnouncement announcement) {
-        this.bundles = new FeatureBundles(context); this.changes = new FeatureChanges(context, demands, announcement::publish);
+        this.bundles = new FeatureBundles(context);
+        this.changes = new FeatureChanges(context, demands, announcement::publish);
     }
 
     @Operation("List the features and products, and their state on this node.")
@@ -58,12 +60,14 @@ public final class FeatureOperations implements OperationProvider {
             table.row(name, state, String.join(",", feature.requires()), feature.description());
         }
         bundles.products().forEach((name, head) -> {
- var state = head.getState() == Bundle.ACTIVE ? "enabled" : "disabled";
- var description = (head.getHeaders("").get(Constants.BUNDLE_DESCRIPTION) + " (product " + head.getVersion() + ")").strip();
- states.add(new FeatureState(name, state, List.of("plugins"), description));
- table.row(name, state, "plugins", description);
-});
-return ProgramResult.of(ProgramResult.OK, table.toString(), states);
+            var state = head.getState() == Bundle.ACTIVE ? "enabled" : "disabled";
+            var description = (head.getHeaders("").get(Constants.BUNDLE_DESCRIPTION) + " (product " + head.getVersion()
+                            + ")")
+                    .strip();
+            states.add(new FeatureState(name, state, List.of("plugins"), description));
+            table.row(name, state, "plugins", description);
+        });
+        return ProgramResult.of(ProgramResult.OK, table.toString(), states);
     }
 
     @Operation("Enable features and those that they require on this node, now and at each start.")
@@ -80,9 +84,14 @@ return ProgramResult.of(ProgramResult.OK, table.toString(), states);
         return change("disable", () -> changes.disable(names(feature)));
     }
 
-    private List<String> names(List<String> arguments) throws FeatureException { var names = Arrays.asList(String.join(",", arguments).split(",", -1));
-for (var name : names) { if (bundles.products().containsKey(name)) { throw new FeatureException(name + " is a product; change it with plugin:install or plugin:remove"); } }
-return names;
+    private List<String> names(List<String> arguments) throws FeatureException {
+        var names = Arrays.asList(String.join(",", arguments).split(",", -1));
+        for (var name : names) {
+            if (bundles.products().containsKey(name)) {
+                throw new FeatureException(name + " is a product; change it with plugin:install or plugin:remove");
+            }
+        }
+        return names;
     }
 
     private static ProgramResult change(String verb, Callable<Set<String>> change) throws CommandFailedException {

@@ -1,5 +1,4 @@
 package org.quorate.node.runtime.feature;
-import org.quorate.node.demand.NodeFeatures;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.mode.PassiveMode;
 
 /**
@@ -78,7 +78,9 @@ public record FeatureSelection(
                 String.join(",", requested),
                 OPTIONS,
                 String.join(",", options),
-                NodeFeatures.KNOWN, String.join(",", index.features().keySet()), "quorate.bundles",
+                NodeFeatures.KNOWN,
+                String.join(",", index.features().keySet()),
+                "quorate.bundles",
                 String.join(",", names));
     }
 
