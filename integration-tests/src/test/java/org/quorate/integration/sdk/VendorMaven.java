@@ -13,13 +13,14 @@ import java.util.concurrent.TimeUnit;
  * Runs Maven outside the checkout, with the user's settings. Its local repository links to the user's for everything except
  * {@code org.quorate}. Libraries are therefore not downloaded again, and the SDK neither comes from that repository nor stays in it.
  */
-final class VendorMaven implements AutoCloseable {
+public final class VendorMaven implements AutoCloseable {
     private static final long TIMEOUT_MINUTES = 6;
 
     private final Path repository;
     private final Path log;
 
-    VendorMaven(Path directory) throws IOException {
+    /** Creates the local repository in a directory. */
+public VendorMaven(Path directory) throws IOException {
         repository = directory.resolve("local-repository");
         log = directory.resolve("maven.log");
         var users = Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
@@ -55,7 +56,7 @@ final class VendorMaven implements AutoCloseable {
     }
 
     /** Runs a build that must succeed, and returns its output. */
-    String run(Path project, String... arguments) throws IOException, InterruptedException {
+    public String run(Path project, String... arguments) throws IOException, InterruptedException {
         var launcher = Path.of("../mvnw").toAbsolutePath().toString(); // only finds Maven and JDK 25
         var command = new ArrayList<>(List.of(launcher, "-B", "-ntp", "-Dmaven.repo.local=" + repository));
         command.addAll(List.of(arguments));

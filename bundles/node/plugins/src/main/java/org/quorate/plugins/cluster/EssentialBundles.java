@@ -1,4 +1,8 @@
 package org.quorate.plugins.cluster;
+import java.util.List;
+import org.osgi.framework.Constants;
+import java.util.stream.Stream;
+import org.quorate.support.ProductPart;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -27,16 +31,19 @@ final class EssentialBundles {
         var essential = new HashSet<Bundle>();
         for (var bundle : context.getBundles()) {
             if (ROOTS.contains(String.valueOf(bundle.getSymbolicName()))) {
-                collect(bundle, essential);
-            }
+                collect(bundle, essential); stores(bundle).forEach(store -> collect(store, essential)); }
         }
-        if (ROOTS.contains(name) || essential.stream().anyMatch(bundle -> name.equals(bundle.getSymbolicName()))) {
+        if (ROOTS.contains(name) || essential.stream().anyMatch(bundle -> name.equals(ProductPart.at(bundle.getLocation()).map(ProductPart::product).orElse(bundle.getSymbolicName())))) {
             throw new PluginException(name + " cannot be rolled out, because the rollout itself depends on this bundle;"
                     + " copy the JAR to the deploy directory of one node at a time, or upgrade with a rolling restart");
         }
     }
 
-    private static void collect(Bundle bundle, Set<Bundle> found) {
+    /** The file system stops while the plugin with its store is replaced. */
+private static Stream<Bundle> stores(Bundle user) {
+return Stream.ofNullable(user.getServicesInUse()).flatMap(Stream::of).filter(service -> List.of((String[]) service.getProperty(Constants.OBJECTCLASS)).contains("org.quorate.spi.store.TreeStore")).flatMap(service -> Stream.ofNullable(service.getBundle())); }
+
+private static void collect(Bundle bundle, Set<Bundle> found) {
         var wiring = bundle.adapt(BundleWiring.class);
         if (found.add(bundle) && wiring != null) {
             var wires = wiring.getRequiredWires(null);

@@ -79,7 +79,7 @@ final class ComponentFramework {
         var bundle = framework
                 .bundles()
                 .install("plugin:0:" + UUID.randomUUID(), new ByteArrayInputStream(bytes.toByteArray()));
-        framework.wiring().resolveOnTrial(List.of(bundle));
+        framework.wiring().resolveOnTrial(List.of(bundle), List.of());
         return bundle;
     }
 
