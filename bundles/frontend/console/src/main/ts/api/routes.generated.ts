@@ -153,9 +153,10 @@ export interface Routes {
   'GET cluster/plugin-settings/{pid}': { params: { pid: string }; reply: { bundle: string; factory: number; keys: Array<{ cluster?: string; default: string; description: string; expected: string; key: string; list: number; max?: string; min?: string; name: string; options: Array<{ label: string; value: string }>; secret: number; source: string; type: string; value: string }>; name: string; node: string; notes: Array<string>; pid: string } };
   'PUT cluster/plugin-settings/{pid}': { params: { force?: number; node?: string; pid: string; reset?: string; set?: string }; reply: { bundle: string; factory: number; keys: Array<{ cluster?: string; default: string; description: string; expected: string; key: string; list: number; max?: string; min?: string; name: string; options: Array<{ label: string; value: string }>; secret: number; source: string; type: string; value: string }>; name: string; node: string; notes: Array<string>; pid: string } };
   'GET cluster/plugins': { params: Record<string, never>; reply: Array<{ detail: string; name: string; node: string; source: string; state: string; version: string }> };
-  'POST cluster/plugins': { params: { sha256?: string }; reply: string };
-  'DELETE cluster/plugins/{name}': { params: { name: string }; reply: string };
-  'POST cluster/plugins/{name}/rollback': { params: { name: string }; reply: string };
+  'POST cluster/plugins': { params: { 'dry-run'?: number; nodes?: string; sha256?: string }; reply: string };
+  'DELETE cluster/plugins/{name}': { params: { 'dry-run'?: number; name: string }; reply: string };
+  'POST cluster/plugins/{name}': { params: { 'dry-run'?: number; cacert?: string; name: string; nodes?: string; repository?: string; version?: string }; reply: string };
+  'POST cluster/plugins/{name}/rollback': { params: { 'dry-run'?: number; name: string }; reply: string };
   'GET cluster/quorate': { params: Record<string, never>; reply: { present: number; quorate: number; required: number } };
   'GET cluster/quorum/explain': { params: { 'without-device'?: number; without?: string }; reply: Record<string, unknown> };
   'GET cluster/replication': { params: Record<string, never>; reply: Array<{ comment?: unknown; digest: string; disable?: unknown; guest: number; id: string; jobnum: number; rate?: unknown; remove_job?: unknown; schedule?: unknown; source?: unknown; target?: unknown; type: string } & Record<string, unknown>> };

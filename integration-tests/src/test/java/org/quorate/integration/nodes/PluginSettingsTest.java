@@ -30,7 +30,7 @@ class PluginSettingsTest {
     @TempDir
     Path directory;
 
-    private TestCluster cluster;
+    @SuppressWarnings("NullAway.Init") private TestCluster cluster;
 
     @BeforeEach
     void start() throws Exception {

@@ -25,8 +25,8 @@ class ManualCommandsTest {
     private static final Pattern CALL =
             Pattern.compile("(?m)(?:^ *|[`(]|[$|;&] |\\./|bin/)quorate (?:help )?([a-z][a-z-]*(?: [a-z][a-z-]*)*)");
 
-    /** The index lacks {@code plugin new}, which needs no node, and the commands of plugins. */
-    private final Set<String> commands = new HashSet<>(Set.of("plugin new", "motd set", "motd show", "notification"));
+    /** The index lacks {@code plugin new} and {@code plugin index}, which need no node, and the commands of plugins. */
+    private final Set<String> commands = new HashSet<>(Set.of("plugin new", "plugin index", "acme state", "motd set", "motd show", "notification"));
 
     @BeforeEach
     void readTheCommands() throws IOException {

@@ -20,7 +20,7 @@ public final class VendorMaven implements AutoCloseable {
     private final Path log;
 
     /** Creates the local repository in a directory. */
-public VendorMaven(Path directory) throws IOException {
+    public VendorMaven(Path directory) throws IOException {
         repository = directory.resolve("local-repository");
         log = directory.resolve("maven.log");
         var users = Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));

@@ -1,15 +1,15 @@
 package org.quorate.plugins.cluster;
-import java.util.List;
-import org.osgi.framework.Constants;
-import java.util.stream.Stream;
-import org.quorate.support.ProductPart;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.wiring.BundleWiring;
 import org.quorate.plugin.PluginException;
+import org.quorate.support.ProductPart;
 
 /** Identifies the bundles that a rollout needs in order to finish or to roll back, and therefore cannot replace. */
 final class EssentialBundles {
@@ -31,19 +31,30 @@ final class EssentialBundles {
         var essential = new HashSet<Bundle>();
         for (var bundle : context.getBundles()) {
             if (ROOTS.contains(String.valueOf(bundle.getSymbolicName()))) {
-                collect(bundle, essential); stores(bundle).forEach(store -> collect(store, essential)); }
+                collect(bundle, essential);
+                stores(bundle).forEach(store -> collect(store, essential));
+            }
         }
-        if (ROOTS.contains(name) || essential.stream().anyMatch(bundle -> name.equals(ProductPart.at(bundle.getLocation()).map(ProductPart::product).orElse(bundle.getSymbolicName())))) {
+        if (ROOTS.contains(name)
+                || essential.stream()
+                        .anyMatch(bundle -> name.equals(ProductPart.at(bundle.getLocation())
+                                .map(ProductPart::product)
+                                .orElse(bundle.getSymbolicName())))) {
             throw new PluginException(name + " cannot be rolled out, because the rollout itself depends on this bundle;"
                     + " copy the JAR to the deploy directory of one node at a time, or upgrade with a rolling restart");
         }
     }
 
     /** The file system stops while the plugin with its store is replaced. */
-private static Stream<Bundle> stores(Bundle user) {
-return Stream.ofNullable(user.getServicesInUse()).flatMap(Stream::of).filter(service -> List.of((String[]) service.getProperty(Constants.OBJECTCLASS)).contains("org.quorate.spi.store.TreeStore")).flatMap(service -> Stream.ofNullable(service.getBundle())); }
+    private static Stream<Bundle> stores(Bundle user) {
+        return Stream.ofNullable(user.getServicesInUse())
+                .flatMap(Stream::of)
+                .filter(service -> List.of((String[]) service.getProperty(Constants.OBJECTCLASS))
+                        .contains("org.quorate.spi.store.TreeStore"))
+                .flatMap(service -> Stream.ofNullable(service.getBundle()));
+    }
 
-private static void collect(Bundle bundle, Set<Bundle> found) {
+    private static void collect(Bundle bundle, Set<Bundle> found) {
         var wiring = bundle.adapt(BundleWiring.class);
         if (found.add(bundle) && wiring != null) {
             var wires = wiring.getRequiredWires(null);

@@ -95,6 +95,6 @@ final class Dependents {
 
     static String breaks(Bundle dependent, String problem) {
         return "it breaks " + Bundles.describe(dependent) + ": " + problem
-                + (Bundles.isManaged(dependent) ? "; first update or remove " + Bundles.name(dependent) : "");
+                + (Bundles.isManaged(dependent) ? "; first update or remove " + Bundles.pluginName(dependent) : "");
     }
 }
