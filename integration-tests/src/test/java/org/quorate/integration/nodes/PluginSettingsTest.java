@@ -30,7 +30,8 @@ class PluginSettingsTest {
     @TempDir
     Path directory;
 
-    @SuppressWarnings("NullAway.Init") private TestCluster cluster;
+    @SuppressWarnings("NullAway.Init")
+    private TestCluster cluster;
 
     @BeforeEach
     void start() throws Exception {

@@ -26,7 +26,8 @@ class ManualCommandsTest {
             Pattern.compile("(?m)(?:^ *|[`(]|[$|;&] |\\./|bin/)quorate (?:help )?([a-z][a-z-]*(?: [a-z][a-z-]*)*)");
 
     /** The index lacks {@code plugin new} and {@code plugin index}, which need no node, and the commands of plugins. */
-    private final Set<String> commands = new HashSet<>(Set.of("plugin new", "plugin index", "acme state", "motd set", "motd show", "notification"));
+    private final Set<String> commands =
+            new HashSet<>(Set.of("plugin new", "plugin index", "acme state", "motd set", "motd show", "notification"));
 
     @BeforeEach
     void readTheCommands() throws IOException {
