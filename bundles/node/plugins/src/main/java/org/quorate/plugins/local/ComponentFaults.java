@@ -1,10 +1,12 @@
 package org.quorate.plugins.local;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.osgi.framework.Bundle;
@@ -19,6 +21,7 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.quorate.containment.ConditionStates;
 import org.quorate.containment.PluginFault;
 import org.quorate.containment.PluginFaults;
+import org.quorate.threads.Supervised;
 
 /**
  * Records the plugins' components whose activation fails. A record lasts until the component is active or its bundle stops, so it outlives
@@ -30,7 +33,10 @@ final class ComponentFaults {
     /** By {@link ComponentState#key}. {@link PluginFaults} cannot distinguish bundles of one name. */
     private static final Map<String, ComponentState> FAILED = new ConcurrentSkipListMap<>();
 
+    private static final Duration RESCAN = Duration.ofSeconds(1);
+
     private final BundleContext context;
+    private final AtomicBoolean rescanDue = new AtomicBoolean();
 
     ComponentFaults(BundleContext context) {
         this.context = context;
@@ -88,6 +94,8 @@ final class ComponentFaults {
                 if (previous == null || !previous.failure().equals(failure)) {
                     var _ = PluginFaults.report(origin, failure.get(), null);
                 }
+            } else if (component.isActivating()) {
+                scheduleRescan();
             } else if (component.isActive()
                     && FAILED.remove(component.key()) != null
                     && PluginFaults.last(origin.name())
@@ -95,6 +103,24 @@ final class ComponentFaults {
                             .isPresent()) {
                 PluginFaults.clear(origin.name());
             }
+        }
+    }
+
+    /** The runtime announces that an activation begins, but not that it fails. */
+    private void scheduleRescan() {
+        if (rescanDue.compareAndSet(false, true)) {
+            Thread.ofVirtual()
+                    .name("quorate-component-rescan")
+                    .inheritInheritableThreadLocals(false)
+                    .start(Supervised.logged(() -> {
+                        try {
+                            Thread.sleep(RESCAN);
+                            rescanDue.set(false);
+                            scan(List.of(context.getBundles()));
+                        } catch (InterruptedException | IllegalStateException _) {
+                            // the plugin manager has stopped
+                        }
+                    }));
         }
     }
 

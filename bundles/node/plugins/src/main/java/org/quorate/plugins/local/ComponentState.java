@@ -70,6 +70,10 @@ record ComponentState(Bundle bundle, ComponentConfigurationDTO dto) {
                 + (dto.properties.containsKey("service.factoryPid") ? " " + pid : "");
     }
 
+    boolean isActivating() {
+        return dto.description.immediate && dto.state == ComponentConfigurationDTO.SATISFIED;
+    }
+
     boolean isActive() {
         return dto.state == ComponentConfigurationDTO.ACTIVE;
     }

@@ -169,6 +169,31 @@ class GateTest {
         unwatch.run();
     }
 
+    @Test
+    void aConstructorThatFailsAfterTheRuntimesLastUpdateIsReported() throws Exception {
+        var driver = node.start("driver", when("leader"));
+        var updates = new Semaphore(0);
+        Services.listen(node.context(), "(service.changecount=*)", _ -> {
+            if (ComponentState.of(node.context(), List.of(driver))
+                    .getFirst()
+                    .missing(List.of())
+                    .findAny()
+                    .isEmpty()) {
+                updates.release();
+            }
+        });
+        ScriptedComponent.onActivation = _ -> {
+            updates.acquireUninterruptibly();
+            throw new IllegalStateException("timed out");
+        };
+        var changes = new Semaphore(0);
+        var unwatch = PluginFaults.watch(changes::release);
+        node.grant("leader");
+        assertThat(changes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(Health.fault(driver).orElseThrow()).contains("timed out");
+        unwatch.run();
+    }
+
     private void accept(Bundle old, Bundle... successors) throws Exception {
         var exchange = node.exchange(old, successors);
         assertThat(exchange.inUse()).isEmpty();
