@@ -30,6 +30,20 @@ public final class ConfigProblems {
         return check.problems;
     }
 
+    /** Returns why a valid matcher may never deliver what its author expects. */
+    public static List<String> warnings(Entry entry) {
+        var warnings = new ArrayList<String>();
+        if (entry.isMatcher() && !entry.isSet("disable")) {
+            entry.all("match-field").forEach(rule -> Rules.unknownName(rule).ifPresent(warnings::add));
+            if (entry.all("target").isEmpty()) {
+                warnings.add("it has no target; add one, or disable the matcher");
+            }
+        }
+        return warnings.stream()
+                .map(warning -> "matcher " + entry.name() + ": " + warning)
+                .toList();
+    }
+
     private void section(Section section) {
         var file = config.file();
         var entry = Objects.requireNonNull(config.entries().get(section.name()));
@@ -43,6 +57,7 @@ public final class ConfigProblems {
                     .orElse(section.line());
             add(file, line, entry.name() + effect + key + " " + error);
         });
+        warnings(entry).forEach(warning -> add(file, section.line(), warning));
         if (!Schema.supports(entry.type())) {
             return;
         }

@@ -25,7 +25,25 @@ final class Rules {
     private static final String CALENDAR_RULE =
             "must be optional days and a period within one day, such as 'mon..fri 8:00-17:30'";
 
+    /** Proxmox VE routes its own messages with the same matchers. */
+    private static final List<String> PROXMOX_TYPES = List.of("package-updates", "system-mail", "vzdump");
+
     private Rules() {}
+
+    /** Returns a warning if a valid rule names a field or a type that no message has. */
+    static Optional<String> unknownName(String rule) {
+        var parts = FIELD.matcher(rule);
+        if (parts.matches() && !List.of("type", "hostname", "job-id").contains(parts.group(2))) {
+            return Optional.of("no message has the field '" + parts.group(2) + "'; use type, hostname or job-id");
+        }
+        if (!parts.matches() || !rule.startsWith("exact:type=")) {
+            return Optional.empty();
+        }
+        return Values.list(parts.group(3)).stream()
+                .filter(type -> !Topic.TYPES.contains(type) && !PROXMOX_TYPES.contains(type))
+                .findFirst()
+                .map(type -> "no message has the type '" + type + "'; use " + String.join(", ", Topic.TYPES));
+    }
 
     static boolean matches(Entry matcher, Topic topic, ZonedDateTime time) {
         var results = new ArrayList<Boolean>();

@@ -8,6 +8,7 @@ import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.InvalidAlgorithmParameterException;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 import quorate.notifications.config.Entry;
@@ -94,8 +96,16 @@ public final class Courier {
     private static String describe(ExecutionException failure) {
         var text = "";
         for (var cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof InvalidAlgorithmParameterException
+                    && String.valueOf(cause.getMessage()).contains("trustAnchors")) {
+                return "this node trusts no CA; install ca-certificates and restart it, or add the CA to " + Trust.FILE;
+            }
             if (cause instanceof CertPathBuilderException) {
                 return "the server's certificate is not trusted; add its CA to " + Trust.FILE;
+            }
+            if (cause instanceof SSLException
+                    && String.valueOf(cause.getMessage()).contains("unrecognized SSL message")) {
+                return "the server does not expect TLS on this port; check the port, and the mode or URL";
             }
             var part = Objects.requireNonNullElse(
                             cause.getMessage(), cause.getClass().getSimpleName())

@@ -19,6 +19,7 @@ import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
+import quorate.notifications.config.ConfigProblems;
 import quorate.notifications.config.Entry;
 import quorate.notifications.config.NotificationConfig;
 import quorate.notifications.config.Pair;
@@ -82,7 +83,8 @@ public abstract class EntryOperations<K extends Keys> implements OperationProvid
             throws TreeException, FormatException, InterruptedException {
         authorize(context.caller());
         if (!id.name().matches("[A-Za-z][\\w-]+")) {
-            throw OperationException.invalid("name", "must be a letter followed by letters, digits, '_' and '-'");
+            throw OperationException.invalid(
+                    "name", "must be a letter followed by one or more letters, digits, '_' and '-'");
         }
         new ConfigEditor(tree).update(config -> {
             if (config.entries().containsKey(id.name())) {
@@ -90,7 +92,7 @@ public abstract class EntryOperations<K extends Keys> implements OperationProvid
                         "name", "'" + id.name() + "' already exists; targets and matchers need distinct names");
             }
             var empty = new Entry(type, id.name(), NotificationConfig.USER_CREATED, Map.of());
-            return changed(config, id, changes(keys, empty, context.isCommand()));
+            return changed(context, config, id, changes(keys, empty, context.isCommand()));
         });
     }
 
@@ -124,7 +126,7 @@ public abstract class EntryOperations<K extends Keys> implements OperationProvid
                     throw OperationException.invalid("delete", "cannot set and delete '" + key + "' in one request");
                 }
             }
-            return changed(config, id, changes);
+            return changed(context, config, id, changes);
         });
     }
 
@@ -168,7 +170,8 @@ public abstract class EntryOperations<K extends Keys> implements OperationProvid
     }
 
     /** An entry that was already invalid can still be disabled, or corrected key by key. */
-    private NotificationConfig changed(NotificationConfig config, EntryName id, Map<String, List<String>> changes)
+    private NotificationConfig changed(
+            OperationContext context, NotificationConfig config, EntryName id, Map<String, List<String>> changes)
             throws FormatException {
         var next = config.with(type, id.name(), changes);
         var errors = new TreeMap<>(Schema.errors(require(next, id)));
@@ -183,6 +186,7 @@ public abstract class EntryOperations<K extends Keys> implements OperationProvid
         if (!errors.isEmpty()) {
             throw OperationException.invalid(errors);
         }
+        ConfigProblems.warnings(require(next, id)).forEach(warning -> context.warn("warning: " + warning));
         return next;
     }
 

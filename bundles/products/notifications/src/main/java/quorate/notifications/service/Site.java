@@ -65,7 +65,7 @@ public final class Site {
                 settings.rate_seconds() * 1000L);
     }
 
-    /** Returns the stored queues of the leader and of this node. */
+    /** Returns the stored queues of the leader and of this node, and an empty one for each other target in use. */
     public List<Queue> queues() throws TreeException, IOException {
         var active = NotificationConfig.read(tree).activeTargets();
         var queues = new ArrayList<Queue>();
@@ -75,6 +75,10 @@ public final class Site {
                         .orElse(Map.of())
                         .forEach((target, box) -> queues.add(new Queue(
                                 target, sender, active.contains(target), box.queued(), box.held(), box.problem()))));
+        active.stream()
+                .filter(target ->
+                        queues.stream().noneMatch(queue -> queue.target().equals(target)))
+                .forEach(target -> queues.add(new Queue(target, Queue.LEADER, true, 0, 0, "")));
         return queues;
     }
 

@@ -51,6 +51,15 @@ class NotificationConfigTest {
     }
 
     @Test
+    void aMatcherThatCannotDeliverIsReported() {
+        var config = parse("matcher: typo\n match-field exact:type=vzdump,fence\n match-field exact:typ=fencing\n", "");
+        assertThat(ConfigProblems.of(config))
+                .hasSize(3)
+                .asString()
+                .contains("the type 'fence'", "the field 'typ'", "has no target");
+    }
+
+    @Test
     void aFileFromWindowsReadsLikeACleanOne() {
         var clean = "smtp: mail\n\tserver m\n\tmailto a@example.com\n\tmailto b@example.com\n";
         var secret = "smtp: mail\n\tpassword p w\n";
