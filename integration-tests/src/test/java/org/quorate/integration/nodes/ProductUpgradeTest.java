@@ -31,6 +31,9 @@ class ProductUpgradeTest {
             assertThat(succeed(cluster, 2, "feature", "list")).containsPattern("acme +enabled .*product 1.0.0");
             assertThat(succeed(cluster, 2, "pvesh", "get", "/acme")).contains("not configured");
             succeed(cluster, 2, "plugin", "settings", "set", "com.example.acme", "url=invalid");
+            assertThat(run(cluster, 2, "plugin", "settings", "set", "acme", "url=x")
+                            .toString())
+                    .contains("PID acme does not exist");
             refusesBadArchives(cluster, Path.of(repository));
 
             cluster.end(3);

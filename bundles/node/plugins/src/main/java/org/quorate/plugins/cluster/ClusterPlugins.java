@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -44,6 +45,7 @@ import org.quorate.quorum.Quorum;
 import org.quorate.ring.ClusterRing;
 import org.quorate.spi.command.Table;
 import org.quorate.status.ClusterStatus;
+import org.quorate.support.ProductPart;
 import org.quorate.support.Sha256;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -250,8 +252,9 @@ public final class ClusterPlugins implements Plugins {
             JarStore.receive(in, file);
             var digest = Sha256.hex(file);
             if (!expected.orElse(digest).equals(digest)) {
-                throw new PluginException("the JAR has the SHA-256 digest " + digest + ", not " + expected.orElseThrow()
-                        + "; obtain the file again");
+                throw new PluginException("the file"
+                        + options.identity().map(name -> " of " + name).orElse("") + " has the SHA-256 digest " + digest
+                        + ", not " + expected.orElseThrow() + "; obtain the file again");
             }
             var jar = check(file);
             var found = jar.name() + " " + jar.version();
@@ -300,6 +303,14 @@ public final class ClusterPlugins implements Plugins {
     private Entry installed(String name) throws PluginException, InterruptedException {
         var entry = entry(name);
         if (entry.isEmpty()) {
+            var product = Stream.of(context.getBundles())
+                    .filter(bundle -> name.equals(bundle.getSymbolicName()))
+                    .flatMap(bundle -> ProductPart.at(bundle.getLocation()).stream())
+                    .findFirst();
+            if (product.isPresent()) {
+                throw new PluginException(
+                        name + " is part of the product " + product.get().product() + "; name that product instead");
+            }
             var names = committed.read().keySet().stream().sorted().toList();
             throw new PluginException(Excerpt.of(name, MAX_QUOTE_CHARS) + " was not installed with plugin:install; "
                     + (names.isEmpty() ? "no plugin was" : "give one of " + String.join(", ", names))

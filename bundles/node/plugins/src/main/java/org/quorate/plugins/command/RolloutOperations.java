@@ -230,8 +230,7 @@ public final class RolloutOperations implements OperationProvider {
 
     private static InputStream open(Path file) throws CommandFailedException, IOException {
         if (!Files.isRegularFile(file)) {
-            throw new CommandFailedException(
-                    file.toAbsolutePath() + " is not a file on this node; check the path of the JAR file");
+            throw new CommandFailedException(file.toAbsolutePath() + " is not a file on this node; check the path");
         }
         if (Files.size(file) > Plugins.MAX_JAR_BYTES) {
             throw new CommandFailedException(

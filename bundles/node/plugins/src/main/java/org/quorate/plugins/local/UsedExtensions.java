@@ -7,10 +7,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -70,7 +72,7 @@ final class UsedExtensions {
                 .anyMatch(service -> call(service, use.accepts()::test).orElse(false));
     }
 
-    /** Returns the refusal if only the old bundles provide a used extension, and the successors evidently do not. */
+    /** Returns the refusal if only the old bundles provide a used extension, and the successors evidently do not. It names one use of each kind. */
     Optional<String> foreseeLoss(List<Bundle> old, List<Bundle> successors, List<Bundle> others) {
         return providedBy(old).stream()
                 .filter(use -> !isProvided(use, others))
@@ -79,8 +81,11 @@ final class UsedExtensions {
                 .filter(use -> successors.isEmpty()
                         || old.stream()
                                 .anyMatch(bundle -> Declarations.explains(bundle, use.types(), use.properties())))
-                .findFirst()
-                .map(UsedExtensions::refusal);
+                .collect(
+                        Collectors.toMap(Use::remedy, UsedExtensions::refusal, (first, _) -> first, LinkedHashMap::new))
+                .values()
+                .stream()
+                .reduce((first, next) -> first + ". Also, " + next);
     }
 
     static boolean matches(Use use, Map<String, Object> service) {

@@ -92,7 +92,7 @@ public final class Repository {
                     .collect(Collectors.joining(", "));
             throw failure(
                     "it has no " + name + version.map(wanted -> " " + wanted).orElse("")
-                            + (offered.isEmpty() ? "" : ", but " + Excerpt.of(offered, MAX_QUOTE_CHARS))
+                            + (offered.isEmpty() ? "" : ", only " + Excerpt.of(offered, MAX_QUOTE_CHARS))
                             + "; check the name, or give --repository or the path of a file");
         }
         if (!Artifact.isDigest(found.get().sha256()) || found.get().url().isEmpty()) {
@@ -187,6 +187,10 @@ public final class Repository {
     }
 
     private PluginException unreadable(String subject, Exception e) {
+        if (String.valueOf(e.getMessage()).contains("trustAnchors")) {
+            return failure(
+                    "this node trusts no CA; install ca-certificates and restart it, or give the CA with --cacert");
+        }
         return failure("cannot read " + subject + " (" + (e instanceof UnknownHostException ? "unknown host " : "")
                 + e.getMessage() + "); "
                 + (e instanceof SSLException ? "give the server's CA with --cacert" : "check the location"));

@@ -61,7 +61,7 @@ class RepositoryTest {
         assertThat(fetch(repository, Optional.of("1"))).isEqualTo("1.10.0");
         assertThat(fetch(repository, Optional.of("10.0.0-rc1"))).isEqualTo("10.0.0.rc1");
         assertThatThrownBy(() -> fetch(repository, Optional.of("1.1")))
-                .hasMessageContaining("no acme 1.1, but acme 1.10.0");
+                .hasMessageContaining("no acme 1.1, only acme 1.10.0");
 
         try (var out = new GZIPOutputStream(Files.newOutputStream(Path.of(index + ".gz")))) {
             out.write(("\uFEFF" + Files.readString(index).replace("\n", "\r\n\t<!-- comment -->")).getBytes(UTF_8));

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.quorate.input.LimitedInput;
 import org.quorate.settings.replicated.SettingTypes.Described;
+import org.quorate.support.ProductPart;
 
 /**
  * What one bundle of a plugin declares about settings.
  *
+ * @param head whether it only represents a product, whose name is not a PID
  * @param components the PIDs of its components
  * @param defaults its Configurator resources, by PID
  * @param product the defaults that the header {@value #HEADER} names, by PID
@@ -27,6 +29,7 @@ import org.quorate.settings.replicated.SettingTypes.Described;
  */
 record PluginDeclarations(
         String name,
+        boolean head,
         Map<String, Described> described,
         Set<String> components,
         Map<String, Map<String, Object>> defaults,
@@ -40,6 +43,7 @@ record PluginDeclarations(
     static PluginDeclarations of(Bundle bundle) {
         var read = new PluginDeclarations(
                 String.valueOf(bundle.getSymbolicName()),
+                bundle.getHeaders("").get(ProductPart.HEADER) != null,
                 SettingTypes.of(bundle),
                 new HashSet<>(),
                 new HashMap<>(),
@@ -103,6 +107,6 @@ record PluginDeclarations(
                 || components.contains(base)
                 || defaults.containsKey(pid)
                 || product.containsKey(pid)
-                || (base + ".").startsWith(name + ".");
+                || (!head && (base + ".").startsWith(name + "."));
     }
 }

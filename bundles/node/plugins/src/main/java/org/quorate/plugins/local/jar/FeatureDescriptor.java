@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParsingException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.LinkedHashMap;
@@ -83,8 +84,13 @@ record FeatureDescriptor(
                 | IllegalArgumentException
                 | IllegalStateException
                 | NoSuchElementException e) {
-            throw new PluginException(FILE + ": " + Excerpt.of(String.valueOf(e.getMessage()), 2 * MAX_QUOTE_CHARS)
-                    + "; correct it and rebuild the archive");
+            var problem = e instanceof JsonParsingException syntax
+                            && String.valueOf(e.getMessage()).startsWith("Invalid token")
+                    ? "line " + syntax.getLocation().getLineNumber()
+                            + ": a comma, bracket or value is missing or misplaced"
+                    : String.valueOf(e.getMessage());
+            throw new PluginException(
+                    FILE + ": " + Excerpt.of(problem, 2 * MAX_QUOTE_CHARS) + "; correct it and rebuild the archive");
         }
     }
 
