@@ -42,7 +42,12 @@ class PluginGateTest {
         put("ha/fence.cfg", "device pdu fence_library\nconnect pdu node=n2\n");
         Await.match("agent fence_library is not installed", () -> cluster.log(1));
         succeed(install(library("1")));
-        succeed(install(TestPlugin.of("com.example.driver", "1", LibraryAgent.class)));
+        var driver = install(TestPlugin.of("com.example.driver", "1", LibraryAgent.class));
+        succeed(driver + " --nodes n1");
+        put("ha/fence.cfg.new", "device pdu fence_library\nconnect pdu node=n1\n");
+        assertThat(succeed("fence:pending")).contains("n2 may be unable to fence with fence_library");
+        succeed(driver);
+        assertThat(succeed("fence:pending; fence:discard")).doesNotContain("may be unable");
         Await.match("node n2 can be fenced by pdu again", () -> cluster.log(1));
 
         assertThat(refused(install(library("2"))))

@@ -15,6 +15,7 @@ import org.quorate.fence.FenceRefusedException;
 import org.quorate.ha.HighAvailability;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
+import org.quorate.plugin.Plugins;
 import org.quorate.quorum.Quorum;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -43,7 +44,13 @@ public final class AdministrationService implements FenceAdministration {
         this.names = new KnownNames(nodes);
         this.self = self.name();
         this.quorum = quorum;
-        this.staging = new Staging(tree, fencing.devices(), names, self.name(), this::servicesOn);
+        this.staging = new Staging(
+                tree,
+                fencing.devices(),
+                names,
+                self.name(),
+                this::servicesOn,
+                () -> demands.find(Plugins.class).map(Plugins::list).orElse(List.of()));
     }
 
     private List<String> servicesOn(String node) {

@@ -14,12 +14,15 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.osgi.framework.FrameworkUtil;
 import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.FenceRefusedException;
 import org.quorate.fence.config.Step;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.spi.fence.FenceAgent;
 import org.quorate.spi.fence.FenceAgentException;
+import org.quorate.support.ProductPart;
 
 /** The registered agents. Thread safe. */
 final class Agents {
@@ -78,6 +81,20 @@ final class Agents {
     /** Programs rank below the agents of bundles. */
     synchronized boolean hasProgram(String name) {
         return named(name).stream().anyMatch(registration -> registration.ranking() < 0);
+    }
+
+    /** Returns the name of the product or bundle that provides an agent; empty if none or several do. */
+    synchronized Optional<String> soleProvider(String name) {
+        var providers = agents.entrySet().stream()
+                .filter(entry -> entry.getValue().names().contains(name))
+                .flatMap(entry ->
+                        Stream.ofNullable(FrameworkUtil.getBundle(entry.getKey().getClass())))
+                .map(bundle -> ProductPart.at(bundle.getLocation())
+                        .map(ProductPart::product)
+                        .orElse(bundle.getSymbolicName()))
+                .distinct()
+                .toList();
+        return providers.size() == 1 ? Optional.of(providers.getFirst()) : Optional.empty();
     }
 
     synchronized SortedSet<String> names() {

@@ -90,6 +90,14 @@ final class Review {
         }
     }
 
+    /** Reports the agents that other nodes may lack. Call it after {@link #run}. */
+    void checkAgents(AgentCoverage coverage) {
+        candidates.stream()
+                .map(candidate -> candidate.step().agent())
+                .distinct()
+                .forEach(agent -> coverage.warning(agent).ifPresent(warnings::add));
+    }
+
     private void warnOfNodesWithoutDevice(FenceConfig next) {
         names.all().stream()
                 .filter(node -> !next.nodes().containsKey(node))

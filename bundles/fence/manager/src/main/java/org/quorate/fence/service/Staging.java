@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.quorate.fence.FenceAdministration.Draft;
 import org.quorate.fence.FenceAdministration.DraftDevices;
 import org.quorate.fence.FenceChange;
@@ -17,6 +18,7 @@ import org.quorate.fence.config.ConfigLines;
 import org.quorate.fence.config.ConfigText;
 import org.quorate.fence.config.FenceConfigException;
 import org.quorate.fence.service.Review.Tests;
+import org.quorate.plugin.PluginStatus;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -34,6 +36,7 @@ final class Staging {
     private final Devices devices;
     private final KnownNames names;
     private final String self;
+    private final AgentCoverage coverage;
 
     /** Returns the HA services that may be running on a node. */
     private final Function<String, List<String>> services;
@@ -67,7 +70,14 @@ final class Staging {
         void apply(Files files) throws FenceRefusedException, TreeException, InterruptedException;
     }
 
-    Staging(ClusterTree tree, Devices devices, KnownNames names, String self, Function<String, List<String>> services) {
+    Staging(
+            ClusterTree tree,
+            Devices devices,
+            KnownNames names,
+            String self,
+            Function<String, List<String>> services,
+            Supplier<List<PluginStatus>> plugins) {
+        this.coverage = new AgentCoverage(devices.agents(), names, self, plugins);
         this.tree = tree;
         this.devices = devices;
         this.names = names;
@@ -194,6 +204,7 @@ final class Staging {
         }
         review.checkServiceHosts(files.active().text(), files.staged().text(), services, tests);
         review.run(files.staged().text(), tests);
+        review.checkAgents(coverage);
         var before = new ConfigText(files.active().text());
         var after = new ConfigText(files.staged().text());
         var difference = new ArrayList<>(before.differenceTo(after, publicKeys(before, after)));

@@ -24,7 +24,7 @@ class DeviceEditorTest {
     private static final String PASSWORD = "priv/fence/pdu.pw";
 
     private final TestNode node = new TestNode();
-    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1", node::services);
+    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1", node::services, List::of);
 
     @BeforeEach
     void activate() {

@@ -17,7 +17,7 @@ class StagingTest {
 
     private final TestNode node = new TestNode();
     private final TestNode.Agent pdu = node.agent("pdu");
-    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1", node::services);
+    private final Staging staging = new Staging(node.tree, node.devices, node.names, "n1", node::services, List::of);
 
     @BeforeEach
     void activate() {
