@@ -1,5 +1,6 @@
 package com.example.gate;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class AnyExtension {
                     case "equals" -> proxy == arguments[0];
                     case "model" -> 6;
                     case "compress" -> -1;
+                    case "watchdog" -> throw new IOException("no such device");
                     default -> InvocationHandler.invokeDefault(proxy, method, arguments);
                 });
         context.registerService(header[0], service, FrameworkUtil.asDictionary(Map.of(header[1], header[2])));

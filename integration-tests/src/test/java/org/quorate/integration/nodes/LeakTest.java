@@ -189,10 +189,12 @@ class LeakTest {
 
     private static Usage measure() throws Exception {
         var lines = run("leak:measure").lines().toList();
-        var threads = lines.subList(2, lines.size()).stream()
+        var threads = new ArrayList<>(lines.subList(2, lines.size()).stream()
                 .filter(POOLED.asMatchPredicate().negate())
                 .map(name -> name.replaceAll("[0-9]+", "N"))
-                .toList();
+                .toList());
+        // The store starts this thread after 4 MiB of writes. A second one would be a leak.
+        threads.remove("quorate-clusterfs-checkpoint");
         return new Usage(lines.getFirst(), threads, Long.parseLong(lines.get(1)));
     }
 

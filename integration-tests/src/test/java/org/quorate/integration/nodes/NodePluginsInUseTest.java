@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose transport, compression, store and watchdog are plugins keeps them. */
 @Tag("system")
-@Tag("extended")
 class NodePluginsInUseTest {
     private static final String CONFIGURATION = """
             totem {
@@ -62,6 +61,7 @@ class NodePluginsInUseTest {
     }
 
     @Test
+    @Tag("extended")
     void compressionStoreAndWatchdogAreKept() throws Exception {
         Files.writeString(Files.createDirectories(directory.resolve("home/etc")).resolve("quorate.json"), """
                 {"org.quorate.plugins.local": {"start.timeout.seconds": 5}, "org.quorate.ha": {"watchdog": "acme:mock"}}
@@ -75,12 +75,16 @@ class NodePluginsInUseTest {
                     .contains("totem.knet_compression_model uses the model lz4");
             assertThat(install(node, TestPlugin.of("com.example.store", "2")))
                     .contains("uses the store of com.example.store");
+            Await.match(
+                    "com.example.watchdog +n1 +1.0.0 +active",
+                    () -> node.shell("plugin:list").output());
             assertThat(install(node, TestPlugin.of("com.example.watchdog", "2")))
                     .contains("the setting 'watchdog' uses the type acme");
         }
     }
 
     @Test
+    @Tag("extended")
     void aProductWithTheTransportIsUpgradedAndRestoredAsAWhole() throws Exception {
         var journal = directory.resolve("journal");
         Files.copy(
