@@ -277,7 +277,7 @@ public final class PluginSettingsOperations implements OperationProvider {
         result.forEach(view -> table.row(
                 view.pid() + (view.factory() ? "~NAME" : ""),
                 view.name(),
-                view.bundle(),
+                view.bundle().isEmpty() ? "none describes it" : view.bundle(),
                 Integer.toString(view.notes().size())));
         return ProgramResult.of(CommandResult.OK, table.toString(), result);
     }
