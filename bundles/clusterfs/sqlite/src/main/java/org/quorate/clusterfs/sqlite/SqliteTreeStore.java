@@ -47,7 +47,9 @@ public final class SqliteTreeStore implements TreeStore {
     private final Path path;
     private final boolean full;
     private @Nullable SqliteFile open;
-    private StoreException damage = new StoreException("not opened");
+
+    /** Null while the file is open, because a stack trace keeps the classes of an updated caller loaded. */
+    private @Nullable StoreException damage;
 
     /** The reason is reported already, in one line; the framework need not add a trace. */
     private static final class UnusableException extends RuntimeException {
@@ -101,7 +103,7 @@ public final class SqliteTreeStore implements TreeStore {
     private SqliteFile file() throws StoreException {
         var file = open;
         if (file == null) {
-            throw damage;
+            throw damage == null ? new StoreException("not opened") : damage;
         }
         return file;
     }
@@ -133,6 +135,7 @@ public final class SqliteTreeStore implements TreeStore {
         try {
             Replacement.write(path, rows);
             open = SqliteFile.open(path);
+            damage = null;
         } catch (StoreException e) {
             damage = e;
             throw e;

@@ -174,11 +174,8 @@ class GateTest {
         var driver = node.start("driver", when("leader"));
         var updates = new Semaphore(0);
         Services.listen(node.context(), "(service.changecount=*)", _ -> {
-            if (ComponentState.of(node.context(), List.of(driver))
-                    .getFirst()
-                    .missing(List.of())
-                    .findAny()
-                    .isEmpty()) {
+            if (ComponentState.of(node.context(), List.of(driver)).stream()
+                    .anyMatch(state -> state.missing(List.of()).findAny().isEmpty())) {
                 updates.release();
             }
         });
