@@ -50,6 +50,10 @@ class LeakTest {
     private static final Pattern POOLED =
             Pattern.compile("ForkJoinPool.*|FelixResolver.*|PromiseFactory.*|.*Poller|process reaper|job controller.*");
 
+    /** Threads that start with their first task. A second thread of the same name counts as a leak. */
+    private static final List<String> ON_DEMAND =
+            List.of("quorate-clusterfs-checkpoint", "quorate-events-writer", "quorate-ring-id");
+
     /** Measurements of one node differ by up to 1.6 MiB. Class loaders and threads are counted exactly. */
     private static final long HEAP_TOLERANCE_BYTES = 2 << 20;
 
@@ -157,7 +161,9 @@ class LeakTest {
             System.out.printf(
                     "%s: threads %d -> %d, heap %d -> %d KiB%n",
                     bundle, before.threads.size(), after.threads.size(), before.heapBytes >> 10, after.heapBytes >> 10);
-            assertThat(after.heapBytes).as(bundle).isLessThan(before.heapBytes + HEAP_TOLERANCE_BYTES);
+            long limit = before.heapBytes + HEAP_TOLERANCE_BYTES;
+            // Pending timeouts and the JDK's weak caches are released after a delay.
+            Await.until("the heap is below " + limit + " bytes after " + bundle, () -> measure().heapBytes < limit);
         }
     }
 
@@ -193,8 +199,7 @@ class LeakTest {
                 .filter(POOLED.asMatchPredicate().negate())
                 .map(name -> name.replaceAll("[0-9]+", "N"))
                 .toList());
-        // The store starts this thread after 4 MiB of writes. A second one would be a leak.
-        threads.remove("quorate-clusterfs-checkpoint");
+        ON_DEMAND.forEach(threads::remove);
         return new Usage(lines.getFirst(), threads, Long.parseLong(lines.get(1)));
     }
 
