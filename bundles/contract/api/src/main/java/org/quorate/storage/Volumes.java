@@ -1,7 +1,9 @@
 package org.quorate.storage;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -71,5 +73,60 @@ public interface Volumes {
      */
     default Optional<String> outage(String volume) throws InterruptedException {
         return Optional.empty();
+    }
+
+    /**
+     * Examines an untrusted image, and returns it with its true format and virtual size. The format is detected for the content types
+     * {@code import} and {@code iso} and for host files, but never for a guest's disk or a block device, whose data a guest may control.
+     *
+     * @param volume as for {@link #find}
+     * @throws StorageException also if the image refers to other files, is damaged, or is no disk image
+     */
+    default Volume inspect(String volume) throws StorageException, InterruptedException {
+        throw unsupported("inspect " + volume);
+    }
+
+    /**
+     * Copies the data that a guest sees, sparsely and durably, without a timeout. A directory can be copied only to a directory. Both
+     * volumes must be active, and are opened in the format that they state, so pass an untrusted source through {@link #inspect} first.
+     *
+     * @param target reads as zeros, and is at least as large as the source; the caller frees it after a failure
+     * @param bytesPerSecond 0 for no limit
+     * @throws StorageException also if the source refers to other files
+     */
+    default void copy(Volume source, Volume target, long bytesPerSecond, Consumer<String> log)
+            throws StorageException, InterruptedException {
+        throw unsupported("copy " + source.id());
+    }
+
+    /**
+     * Grows a volume to at least a size. The new space reads as zeros. A volume that is large enough, or a directory, is left unchanged.
+     *
+     * @param inUse whether QEMU has the volume open; only a block device is then grown, and the caller has QEMU do the rest
+     * @return the volume with its new size
+     */
+    default Volume resize(String volume, long bytes, boolean inUse) throws StorageException, InterruptedException {
+        throw unsupported("resize " + volume);
+    }
+
+    /**
+     * Gives a disk the prefix {@code base-}, and returns it. May be repeated with the old or the new ID. On a storage whose driver cannot
+     * rename, the disk keeps its name.
+     */
+    default Volume makeTemplate(String volume) throws StorageException, InterruptedException {
+        throw unsupported("rename " + volume);
+    }
+
+    /**
+     * Returns the directory of a content type, such as {@code backup}, and creates it if necessary.
+     *
+     * @throws StorageException also if the storage does not hold files, or does not allow the content type
+     */
+    default Path directory(String storage, String content) throws StorageException, InterruptedException {
+        throw unsupported("write to storage '" + storage + "'");
+    }
+
+    private static StorageException unsupported(String action) {
+        return new StorageException("cannot " + action + "; update the bundle org.quorate.storage");
     }
 }

@@ -22,7 +22,7 @@ public record VolumeId(String storage, String name) {
     private static final Map<String, Pattern> FORMATS = Map.of(
             "iso", Pattern.compile("(?i).+\\.(iso|img)"),
             "vztmpl", Pattern.compile("(?i).+\\.(tar(?:\\.(?:gz|xz|zst|bz2))?)"),
-            "backup", Pattern.compile(".+\\.(tgz|(?:tar|vma)(?:\\.(?:gz|lzo|zst|bz2))?)"),
+            "backup", Pattern.compile(".+\\.(qva|tgz|(?:tar|vma)(?:\\.(?:gz|lzo|zst|bz2))?)"),
             "import", Pattern.compile(".+\\.(ova|ovf|qcow2|raw|vmdk)"));
 
     private static final Pattern DISK_FORMAT = Pattern.compile(".+\\.(raw|qcow2|vmdk|subvol)");
