@@ -25,6 +25,7 @@ import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.operation.Vmid;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -69,6 +70,14 @@ class DispatchersTest {
             if (keys.values().containsKey("pasword")) {
                 throw new TreeException(TreeError.EINVAL, "unknown key");
             }
+        }
+
+        @Operation("Create.")
+        @Route("POST /disks")
+        @Command("disk create")
+        @Unsupported("unique=0 cache=none archive")
+        public String create(OpenParameters keys) {
+            return keys.values().toString();
         }
 
         @Operation("Resolve.")
@@ -154,6 +163,10 @@ class DispatchersTest {
         disk attach 100 -f -f         | force: is specified 2 times
         old disk attach 100 --force 0 | unknown option --force
         old disk detach               | expected one of these commands: attach
+        disk create --unique 1        | unique: is not supported; omit it, or set it to 0
+        disk create --unique x        | unique: is not supported
+        disk create --cache unsafe    | cache: is not supported; omit it, or set it to none
+        disk create --archive 0       | archive: is not supported; omit it
         key set a                     | expected KEY=VALUE
         """)
     void aMistakeIsNamed(String line, String message) {
@@ -168,6 +181,12 @@ class DispatchersTest {
                 .isEqualTo("0 n1 true");
         assertThat(calls.command("file", "echo", "--")).isEqualTo("--");
         assertThat(calls.command("file", "echo", "--", "-x")).isEqualTo("-x");
+    }
+
+    @Test
+    void anUnsupportedParameterAtItsDefaultDoesNotReachTheMethod() throws Exception {
+        assertThat(calls.request(new RootCaller(), "POST /disks", "unique=False", "cache=none", "archive=", "size=1"))
+                .isEqualTo("{size=1}");
     }
 
     @Test

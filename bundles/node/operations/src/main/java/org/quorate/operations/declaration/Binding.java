@@ -40,6 +40,7 @@ public final class Binding {
     private final Optional<View> view;
     private final Map<String, List<String>> fixed = new HashMap<>();
     private final Declaration declaration;
+    private final UnsupportedParameters unsupported;
 
     Binding(
             Class<?> provider,
@@ -54,6 +55,7 @@ public final class Binding {
                 provider, method.getAnnotation(Operation.class).value().strip());
         view = viewName.isEmpty() ? Optional.empty() : Optional.of(View.find(provider, viewName, method));
         signature = new Signature(provider, method, command);
+        unsupported = UnsupportedParameters.of(provider, method, signature);
         var rules = new LinkedHashMap<>(signature.rules);
         if (onNode) {
             rules.putIfAbsent(
@@ -164,7 +166,8 @@ public final class Binding {
 
     /** Refuses invalid parameters, all in one exception. */
     public void validate(Map<String, List<String>> given) {
-        var errors = declaration.errors(joined(given));
+        var errors = declaration.errors(normalized(given));
+        errors.putAll(unsupported.errors(given));
         fixed.keySet().stream()
                 .filter(given::containsKey)
                 .forEach(name -> errors.put(name, "is not a parameter of this call"));
@@ -173,12 +176,14 @@ public final class Binding {
         }
     }
 
-    private Map<String, List<String>> joined(Map<String, List<String>> given) {
+    /** Drops the unsupported parameters, and joins the values of repeated keys. */
+    private Map<String, List<String>> normalized(Map<String, List<String>> given) {
         var repeated = keys().stream()
                 .filter(key -> key.contains(",...: "))
                 .map(key -> key.split(" ", 2)[0])
                 .toList();
         var values = new HashMap<>(given);
+        values.keySet().removeAll(unsupported.defaults().keySet());
         values.replaceAll((name, texts) ->
                 texts.size() > 1 && repeated.contains(name) ? List.of(String.join(",", texts)) : texts);
         return values;
@@ -199,7 +204,7 @@ public final class Binding {
             Object provider, OperationContext context, Map<String, List<String>> given, Supplier<Subpaths> subpaths)
             throws ReflectiveOperationException {
         var arguments = signature.arguments(
-                new Signature.Input(context, completed(given), declaration.undeclared(joined(given)), subpaths));
+                new Signature.Input(context, completed(given), declaration.undeclared(normalized(given)), subpaths));
         var result = method.invoke(provider, arguments);
         return view.isPresent() ? view.get().apply(provider, context, arguments, result) : result;
     }
