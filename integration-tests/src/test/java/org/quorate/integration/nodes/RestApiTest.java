@@ -381,7 +381,7 @@ class RestApiTest {
         api.headers = new String[] {"Authorization", "PVEAPIToken=ann@pve!t=5e1d"};
         expect(401, "invalid token", api.call("GET", "version", ""));
         api.headers = new String[] {"Authorization", "PVEAPIToken=ann@pve!t=5e1c"};
-        expect(200, "0.", api.call("GET", "version", ""));
+        expect(200, "\"quorate\":\"0.", api.call("GET", "version", ""));
         expect(403, "Sys.Audit on /", api.call("GET", "cluster/status", ""));
         expect(403, "only root@pam", api.call("DELETE", "cluster/config/nodes/n1", ""));
         assertThat(shell("status:log"))

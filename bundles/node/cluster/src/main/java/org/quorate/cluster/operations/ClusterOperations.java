@@ -3,7 +3,6 @@ package org.quorate.cluster.operations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -91,17 +90,6 @@ public final class ClusterOperations implements OperationProvider {
         return result.stream().map(LogEntry::of).toList();
     }
 
-    @Operation("Show the version of Quorate on this node.")
-    @Route("GET /version")
-    @Route("GET /nodes/{node}/version")
-    @Command("node version")
-    @Allowed(Allowed.USERS)
-    public Version version() {
-        var version = FrameworkUtil.getBundle(ClusterOperations.class).getVersion();
-        var release = version.getMajor() + "." + version.getMinor();
-        return new Version(release + "." + version.getMicro(), release, "quorate");
-    }
-
     @Operation("Show the version of Quorate that each node is running.")
     @Route(value = "GET /cluster/versions", view = "nodeVersions")
     @Command("cluster|status versions")
@@ -116,9 +104,6 @@ public final class ClusterOperations implements OperationProvider {
                         node.name(), Integer.toUnsignedLong(node.nodeId()), node.online(), node.version()))
                 .toList();
     }
-
-    /** The version of Quorate; {@code release} omits the patch level. */
-    public record Version(String version, String release, String repoid) implements Reply {}
 
     /** One node. An online node without a version runs Quorate 0.1.0 or pmxcfs. */
     public record NodeVersion(String node, long nodeid, boolean online, Optional<String> version) implements Reply {}
