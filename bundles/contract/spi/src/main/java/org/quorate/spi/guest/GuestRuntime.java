@@ -64,6 +64,33 @@ public interface GuestRuntime {
                 "guest " + guest.id() + ": this type of guest cannot be created from a template");
     }
 
+    /**
+     * Unpacks an archive, and sets the credentials of the guest's administrator. The default refuses any credentials.
+     *
+     * @param credentials may have {@code password} in plain text, and {@code ssh-public-keys} with one key per line
+     */
+    default void install(GuestSpec guest, Path template, Map<String, String> credentials, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        if (!credentials.isEmpty()) {
+            throw new GuestException(
+                    GuestException.Kind.UNSUPPORTED,
+                    "guest " + guest.id() + ": its runtime cannot set a password or SSH keys; omit them");
+        }
+        install(guest, template, log);
+    }
+
+    /**
+     * Makes the new space of a grown volume available to a running or stopped guest. The default refuses.
+     *
+     * @param guest has the active volume of the key
+     * @param bytes the new size
+     */
+    default void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        throw new GuestException(
+                GuestException.Kind.UNSUPPORTED, "guest " + guest.id() + ": its runtime cannot resize " + key);
+    }
+
     /** Starts a stopped guest and returns once it runs. Nothing remains if this fails. */
     void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException;
 

@@ -21,6 +21,8 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.Firmware;
 import org.quorate.guest.qemu.config.VmConfig;
+import org.quorate.guest.qemu.replication.Exports;
+import org.quorate.guest.qemu.replication.Overlays;
 import org.quorate.spi.guest.GuestRuntime;
 
 /** Runs the guests of type {@code qemu}. Keeps no state of its own. */
@@ -101,6 +103,22 @@ public final class QemuRuntime implements GuestRuntime {
     }
 
     @Override
+    public void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        if (process(guest.id()).isEmpty()) {
+            return;
+        }
+        try (var qmp = machines.monitor(guest.id())) {
+            // A snapshot for replication would block the change. Its run fails, and is repeated.
+            Overlays.remove(qmp);
+            Exports.activateDisks(qmp, machines.files(guest.id()));
+            qmp.execute("block_resize", Map.of("node-name", Machines.blockNode(key), "size", bytes));
+        } catch (IOException e) {
+            throw Machines.failed(guest.id(), "cannot resize " + key, e);
+        }
+    }
+
+    @Override
     public void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException {
         machines.launch(guest, Launch.running(), log);
     }
@@ -173,6 +191,9 @@ public final class QemuRuntime implements GuestRuntime {
 
     @Override
     public GuestConsole console(long id, String kind, List<String> arguments) throws GuestException {
+        if (kind.equals("display")) {
+            return display(id);
+        }
         if (!kind.equals("terminal")) {
             throw new GuestException(Kind.UNSUPPORTED, "VM " + id + " cannot be entered; use its serial terminal");
         }
@@ -190,6 +211,18 @@ public final class QemuRuntime implements GuestRuntime {
                         Kind.CONFLICT,
                         "VM " + id + " has no " + wanted + "; run 'qm set " + id + " --" + wanted
                                 + " socket', then stop and start the VM"));
+    }
+
+    private GuestConsole display(long id) throws GuestException {
+        requireRunning(id);
+        var socket = machines.files(id).display();
+        if (!Files.exists(socket)) {
+            throw new GuestException(
+                    Kind.CONFLICT,
+                    "VM " + id + " has no display; use its serial terminal, or run 'qm set " + id
+                            + " --vga std', then stop and start the VM");
+        }
+        return new GuestConsole.Socket(socket);
     }
 
     private void requireRunning(long id) throws GuestException {
