@@ -23,6 +23,7 @@ public record GuestDisk(String key, String volume, Map<String, String> options) 
             Pattern.compile("(ide|sata|scsi|virtio|efidisk|tpmstate|unused)[0-9]+|vmstate|cdrom");
     private static final Pattern CONTAINER_KEYS = Pattern.compile("(mp|unused)[0-9]+|rootfs");
     private static final Pattern GIBIBYTES = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
+    private static final Pattern CLOUD_INIT = Pattern.compile("([0-9]+/)?vm-[0-9]+-cloudinit(\\.(raw|qcow2|vmdk))?");
     private static final String UNITS = "KMGT";
 
     /** Copies the options. */
@@ -83,6 +84,12 @@ public record GuestDisk(String key, String volume, Map<String, String> options) 
     /** Returns whether this is a CD drive. */
     public boolean isCdrom() {
         return key.equals("cdrom") || "cdrom".equals(options.get("media"));
+    }
+
+    /** Returns whether this is a cloud-init drive, or the request {@code STORAGE:cloudinit} for one. Each start generates its content. */
+    public boolean isCloudInit() {
+        var name = volumeId().map(VolumeId::name).orElse("");
+        return name.equals("cloudinit") || (isCdrom() && CLOUD_INIT.matcher(name).matches());
     }
 
     /** Returns whether the volume is detached from the guest. */
