@@ -71,9 +71,9 @@ public interface Guests {
     String stopAll(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException;
 
     /**
-     * Returns how a program on this machine reaches a running guest. A terminal needs {@code VM.Console}; only {@code root@pam} may enter.
+     * Returns how a program on this machine reaches a running guest. A terminal or display needs {@code VM.Console}; only {@code root@pam} may enter.
      *
-     * @param kind {@code terminal} for a serial port or console, or {@code enter} to run a program in a container
+     * @param kind {@code terminal} for a serial port or console, {@code display} for a VNC server, or {@code enter} to run a program in a container
      * @param arguments the name of the serial port, or the program and its arguments; may be empty
      */
     GuestConsole console(Caller caller, String type, long id, String kind, List<String> arguments)

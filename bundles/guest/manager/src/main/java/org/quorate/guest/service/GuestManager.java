@@ -158,7 +158,7 @@ public final class GuestManager implements Guests, HealthCheck {
             throws GuestException, InterruptedException {
         var guest = GuestId.of(type, id);
         var privileges = new Privileges(caller, guest, Optional.empty(), host.files());
-        if (kind.equals("terminal")) {
+        if (kind.equals("terminal") || kind.equals("display")) {
             privileges.require("VM.Console");
         } else {
             privileges.requireRoot("run a program in a guest");
