@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.support.DurableFiles;
 
@@ -72,10 +73,31 @@ final class ContainerRoot {
         if (isIgnored(file) || read(file).equals(Optional.of(content))) {
             return;
         }
+        publish(file, content, Map.of("uid", ids.rootUser(), "gid", ids.rootGroup(), "mode", 0644));
+    }
+
+    /** Replaces a regular file and keeps its owner and mode, or creates one that only the container's root user can read. */
+    void rewrite(String file, String content) throws IOException {
+        var target = temporary(file).resolveSibling(Path.of(file).getFileName());
+        if (Files.isRegularFile(target, NOFOLLOW_LINKS)) {
+            publish(file, content, Files.readAttributes(target, "unix:uid,gid,mode", NOFOLLOW_LINKS));
+        } else if (Files.exists(target, NOFOLLOW_LINKS)) {
+            throw new IOException(
+                    file + " in the container is a symbolic link or a special file, but must be a regular file");
+        } else {
+            publish(file, content, Map.of("uid", ids.rootUser(), "gid", ids.rootGroup(), "mode", 0600));
+        }
+    }
+
+    private void publish(String file, String content, Map<String, Object> attributes) throws IOException {
         var temporary = temporary(file);
         try {
-            Files.writeString(temporary, content, ISO_8859_1, StandardOpenOption.CREATE_NEW);
-            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(temporary, content, ISO_8859_1, StandardOpenOption.WRITE, NOFOLLOW_LINKS);
+            for (var attribute : attributes.entrySet()) {
+                Files.setAttribute(temporary, "unix:" + attribute.getKey(), attribute.getValue(), NOFOLLOW_LINKS);
+            }
             replace(temporary, file);
         } finally {
             Files.deleteIfExists(temporary);
@@ -85,7 +107,9 @@ final class ContainerRoot {
     /** Replaces a file with a symbolic link, unless it is ignored. */
     void link(String file, Path target) throws IOException {
         if (!isIgnored(file)) {
-            replace(Files.createSymbolicLink(temporary(file), target), file);
+            var link = Files.createSymbolicLink(temporary(file), target);
+            own(link);
+            replace(link, file);
         }
     }
 
@@ -96,8 +120,7 @@ final class ContainerRoot {
         return temporary;
     }
 
-    private void replace(Path temporary, String file) throws IOException {
-        own(temporary);
+    private static void replace(Path temporary, String file) throws IOException {
         DurableFiles.publish(temporary, temporary.resolveSibling(Path.of(file).getFileName()));
     }
 

@@ -14,9 +14,9 @@ import org.quorate.pve.formats.PropertyString;
 
 /** The validated settings of a container. Parsing does no I/O, and collects a problem for each key that it cannot use. */
 final class ContainerSettings {
-    /** Keys that do not affect a running container. */
+    /** Keys that the runtime does not need. */
     private static final Pattern INERT = Pattern.compile(
-            "description|digest|lock|onboot|parent|protection|snapstate|snaptime|startup|tags|template|unused[0-9]+");
+            "description|digest|hookscript|lock|onboot|parent|protection|snapstate|snaptime|startup|tags|template|unused[0-9]+");
 
     /** Raw keys that would hide the container's volumes or control groups from the runtime. */
     private static final Pattern RESERVED =
@@ -30,6 +30,7 @@ final class ContainerSettings {
     private final Map<String, String> problems = new TreeMap<>();
     private final List<MountPoint> mounts = new ArrayList<>();
     private final List<NetworkDevice> networks = new ArrayList<>();
+    private final List<String> fileSystems = new ArrayList<>();
     private final Set<String> flags = new HashSet<>(Set.of("console"));
     private final List<IdMap.Range> ranges = new ArrayList<>();
 
@@ -73,6 +74,8 @@ final class ContainerSettings {
                         "opensuse",
                         "ubuntu",
                         "unmanaged");
+            case "entrypoint" ->
+                Syntax.matching(key, value, "/sbin/init", "/sbin/init; other programs are not supported");
             case "cmode" -> Syntax.oneOf(key, value, "tty", "console", "shell");
             case "cores" -> Syntax.number(key, value, 1, 8192);
             case "cpulimit" ->
@@ -97,8 +100,12 @@ final class ContainerSettings {
             }
             case "features" -> {
                 var features = Syntax.properties(FEATURES, value);
-                Syntax.refuse(features, "mknod", "mount", "force_rw_sys");
-                for (var name : List.of("nesting", "keyctl", "fuse")) {
+                Syntax.refuse(features, "force_rw_sys");
+                for (var type : Syntax.list(features.getOrDefault("mount", ""))) {
+                    fileSystems.add(Syntax.matching(
+                            "mount", type, "[\\w.]{1,40}", "a list of file system types, such as nfs;cifs"));
+                }
+                for (var name : List.of("nesting", "keyctl", "fuse", "mknod")) {
                     setFlag(name, Syntax.flag(features, name));
                 }
             }
@@ -107,6 +114,9 @@ final class ContainerSettings {
                     mounts.add(MountPoint.parse(key, value));
                 } else if (key.matches("net(0|[1-9][0-9]?)")) {
                     networks.add(NetworkDevice.parse(Integer.parseInt(key.substring(3)), value));
+                } else if (key.matches("dev[0-9]+")) {
+                    throw new SettingException(
+                            key + " is not supported, because Quorate does not pass devices through; remove it");
                 } else if (!INERT.matcher(key).matches()) {
                     throw Syntax.unsupported(key);
                 }
@@ -204,6 +214,11 @@ final class ContainerSettings {
 
     List<NetworkDevice> networks() {
         return Collections.unmodifiableList(networks);
+    }
+
+    /** Returns the additional types of file systems that the container may mount. */
+    List<String> fileSystems() {
+        return Collections.unmodifiableList(fileSystems);
     }
 
     IdMap idMap() {

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.storage.Volume;
+import org.quorate.support.RbdImage;
 
-/** Formats and mounts the volumes of a container. */
+/** Formats, grows and mounts the volumes of a container. */
 final class ContainerVolumes {
     private static final Duration FORMAT_TIMEOUT = Duration.ofMinutes(30);
 
@@ -45,14 +46,32 @@ final class ContainerVolumes {
                 path.toString());
     }
 
+    /** Grows the file system of a volume that has grown. A directory has none of its own. */
+    void grow(String key, boolean running, HostTools programs, Consumer<String> log)
+            throws IOException, InterruptedException {
+        var volume = volume(key);
+        if (Files.isDirectory(volume.path())) {
+            return;
+        }
+        log.accept("growing the file system on " + volume.id());
+        var growth = new Ext4Growth(volume.path().toAbsolutePath(), programs);
+        if (!running) {
+            growth.whileUnmounted();
+        } else if (settings.mounts().stream().anyMatch(mount -> mount.key().equals(key) && mount.readOnly())) {
+            throw new IOException("it is mounted read-only; stop the container, and resize the volume again");
+        } else {
+            growth.whileMounted();
+        }
+    }
+
     /** Mounts all volumes for a start, and returns the root. */
     ContainerRoot mount(MountNamespace namespace) throws IOException, InterruptedException {
         return mount(namespace, settings.mounts(), true);
     }
 
     /** Mounts the root and the mount points on storage, all writable. A template must not write to other paths of the host. */
-    void mountForInstallation(MountNamespace namespace) throws IOException, InterruptedException {
-        mount(
+    ContainerRoot mountForInstallation(MountNamespace namespace) throws IOException, InterruptedException {
+        return mount(
                 namespace,
                 settings.mounts().stream()
                         .filter(mount -> mount.isRoot() || !mount.isHostPath())
@@ -104,6 +123,10 @@ final class ContainerVolumes {
         var volume = settings.guest().volumes().get(key);
         if (volume == null) {
             throw new IOException(key + " has no active volume; check its storage");
+        }
+        if (RbdImage.of(volume.path()).isPresent()) {
+            throw new IOException(
+                    key + " (" + volume.id() + ") is a Ceph image, which only VMs can use; choose another storage");
         }
         if (!volume.format().equals("raw") && !Files.isDirectory(volume.path())) {
             throw new IOException(key + " (" + volume.id() + ") has the format " + volume.format()

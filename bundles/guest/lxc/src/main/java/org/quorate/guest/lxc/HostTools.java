@@ -17,7 +17,7 @@ import org.quorate.support.Programs;
  * @param prefix a command that runs each program, such as {@code nsenter}; may be empty
  */
 record HostTools(List<String> prefix) {
-    private static final int OUTPUT_BYTES = 4096;
+    static final int OUTPUT_BYTES = 4096;
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     static Optional<Path> find(String name) {

@@ -83,6 +83,7 @@ final class LxcConfig {
                 add("lxc.mount.entry", "sys dev/.lxc/sys sysfs create=dir,optional 0 0");
             }
         }
+        settings.fileSystems().forEach(type -> add("lxc.apparmor.raw", "mount fstype=" + type + ","));
         if (settings.has("fuse")) {
             add("lxc.mount.entry", "/dev/fuse dev/fuse none bind,create=file 0 0");
         }

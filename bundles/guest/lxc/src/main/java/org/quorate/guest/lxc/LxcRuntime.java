@@ -98,16 +98,43 @@ public final class LxcRuntime implements GuestRuntime {
     @Override
     public void install(GuestSpec guest, Path template, Consumer<String> log)
             throws GuestException, InterruptedException {
+        install(guest, template, Map.of(), log);
+    }
+
+    @Override
+    public void install(GuestSpec guest, Path template, Map<String, String> credentials, Consumer<String> log)
+            throws GuestException, InterruptedException {
         var settings = settings(guest);
         requireAvailable(guest.id());
         requireStopped(guest.id());
-        log.accept("unpacking " + template);
+        var action = "unpack " + template;
         try (var namespace = MountNamespace.create(programs)) {
+            var login = new Credentials(credentials);
+            log.accept("unpacking " + template);
             Prerequisites.checkIds(settings.idMap(), namespace);
-            new ContainerVolumes(settings).mountForInstallation(namespace);
+            var root = new ContainerVolumes(settings).mountForInstallation(namespace);
             Template.unpack(template.toAbsolutePath(), namespace, settings.idMap());
+            action = "set the credentials of root";
+            login.write(root);
+        } catch (SettingException e) {
+            throw Failures.of(GuestException.Kind.INVALID, guest.id(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw Failures.failed(guest.id(), "unpack " + template, e);
+            throw Failures.failed(guest.id(), action, e);
+        }
+    }
+
+    @Override
+    public void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        boolean running = container(guest.id()).isRunning();
+        if (!running) {
+            requireStopped(guest.id());
+        }
+        try {
+            // The volume has already grown, so a problem of another key must not prevent this.
+            new ContainerVolumes(new ContainerSettings(guest)).grow(key, running, programs, log);
+        } catch (IOException e) {
+            throw Failures.failed(guest.id(), "grow the file system of " + key, e);
         }
     }
 
@@ -133,6 +160,9 @@ public final class LxcRuntime implements GuestRuntime {
 
     private void launch(Container container, ContainerSettings settings, Consumer<String> log)
             throws IOException, InterruptedException {
+        if (settings.has("mknod") && !settings.idMap().isPrivileged()) {
+            log.accept("features: mknod has no effect, because only a privileged container can create devices");
+        }
         Prerequisites.checkBridges(settings.networks(), programs);
         var ports = NetworkDevice.firewallPorts(settings.guest().id(), settings.networks());
         new GuestFirewall(firewall, tree).attach(settings.guest().id(), ports);

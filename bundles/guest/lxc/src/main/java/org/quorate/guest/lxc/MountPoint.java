@@ -14,14 +14,14 @@ import org.quorate.pve.formats.PropertyString;
  */
 record MountPoint(String key, String volume, Path path, boolean readOnly, List<String> options) {
     private static final Set<String> OPTIONAL =
-            Set.of("size", "ro", "mountoptions", "acl", "quota", "backup", "replicate", "shared");
+            Set.of("size", "ro", "mountoptions", "acl", "quota", "keepattrs", "backup", "replicate", "shared");
     private static final PropertyString ROOT = new PropertyString("volume", Set.of("volume"), OPTIONAL);
     private static final PropertyString OTHER = new PropertyString("volume", Set.of("volume", "mp"), OPTIONAL);
 
     static MountPoint parse(String key, String text) throws SettingException {
         boolean root = key.equals("rootfs");
         var values = Syntax.properties(root ? ROOT : OTHER, text);
-        Syntax.refuse(values, "quota");
+        Syntax.refuse(values, "quota", "keepattrs");
         if (!Syntax.flag("acl", values.getOrDefault("acl", "1"))) {
             throw Syntax.unsupported("acl=0");
         }

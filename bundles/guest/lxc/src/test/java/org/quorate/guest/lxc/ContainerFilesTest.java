@@ -6,11 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import org.apache.commons.codec.digest.Crypt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ContainerFilesTest {
+    static final String KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43);
+
     @TempDir
     Path directory;
 
@@ -112,5 +120,50 @@ class ContainerFilesTest {
         assertThat(directory.resolve("etc/systemd/network/eth0.network"))
                 .content()
                 .contains("Name=eth0\n", "DHCP=ipv6\n", "Address=192.0.2.10/24\n", "Gateway=192.0.2.1\n");
+    }
+
+    @Test
+    void credentialsKeepOtherAccountsKeysAndModes() throws Exception {
+        root().write("/etc/passwd", "root::0:0::/root:/bin/sh\n");
+        root().write("/etc/shadow", "chroot:*:1::::::\nroot:*:0:0:99999:7:::\n");
+        root().write("/root/.ssh/authorized_keys", KEY + " old");
+        var shadow = Files.setPosixFilePermissions(
+                directory.resolve("etc/shadow"), PosixFilePermissions.fromString("rw-r-----"));
+
+        new Credentials(Map.of(
+                        "password",
+                        "p:$1\u00e4",
+                        "ssh-public-keys",
+                        "\uFEFF# ours\r\n\r\nno-pty\t" + KEY + " \u20ac\r\n"))
+                .write(root());
+
+        var salt = Files.readAllLines(shadow).getLast().split(":", -1)[1];
+        assertThat(shadow).hasContent("chroot:*:1::::::\nroot:" + Crypt.crypt("p:$1\u00e4", salt) + "::0:99999:7:::");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(shadow)))
+                .isEqualTo("rw-r-----");
+        assertThat(directory.resolve("etc/passwd")).hasContent("root:x:0:0::/root:/bin/sh");
+        assertThat(Files.readAllLines(directory.resolve("root/.ssh/authorized_keys")))
+                .containsExactly(KEY + " old", "no-pty\t" + KEY + " \u20ac");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etc/shadow, file", "root, .", "root/.ssh, .", "root/.ssh/authorized_keys, file"})
+    void credentialsFollowNoLink(String link, String target) throws Exception {
+        var file = Files.writeString(outside.resolve("file"), "kept");
+        root().write("/etc/passwd", "root:x:0:0::/root:/bin/sh\n");
+        root().link("/" + link, outside.resolve(target));
+
+        assertThatThrownBy(() -> new Credentials(Map.of("password", "secret", "ssh-public-keys", KEY)).write(root()))
+                .hasMessageContaining(link + " in the container is a symbolic link");
+        assertThat(outside.toFile().list()).containsExactly("file");
+        assertThat(file).hasContent("kept");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"password", "ssh-public-keys"})
+    void invalidCredentialsAreRefusedWithoutBeingQuoted(String name) {
+        assertThatThrownBy(() -> new Credentials(Map.of(name, KEY + "\nsecret")))
+                .hasMessageContaining(name)
+                .hasMessageNotContaining("secret");
     }
 }

@@ -120,8 +120,8 @@ class LxcConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             dev0: /dev/sda | dev0 is not supported
-            hookscript: local:snippets/a | hookscript is not supported
-            features: mount=nfs | mount is not supported
+            entrypoint: /bin/sh | other programs are not supported
+            features: mount=nfs;* | file system types
             memory: 1 | from 16
             net0: name=eth0,rate=5 | rate is not supported
             net0: name=eth0,colour=red | colour
@@ -165,6 +165,7 @@ class LxcConfigTest {
                 "timezone: UTC",
                 "cpulimit: 1",
                 "tty: 1",
+                "features: mount=nfs",
                 "cmode: tty",
                 "net0: name=a",
                 "net0: name=a,bridge=b",
@@ -181,5 +182,15 @@ class LxcConfigTest {
                 : new GuestSpec(100, Map.ofEntries(entry), List.of(), Map.of());
         assertThat(settings(line).problems()).isEmpty();
         assertThat(new ContainerSettings(guest).problems()).containsOnlyKeys(parts[0]);
+    }
+
+    @Test
+    void allowsTheListedFileSystemsAndLeavesTheHookToTheManager() {
+        assertThat(translate(
+                        "features: fuse=1,mknod=1,mount=nfs;cifs\nhookscript: local:snippets/a\nentrypoint: /sbin/init",
+                        V2,
+                        false))
+                .contains("lxc.apparmor.raw = mount fstype=nfs,", "lxc.apparmor.raw = mount fstype=cifs,")
+                .noneMatch(line -> line.contains("snippets"));
     }
 }

@@ -114,7 +114,7 @@ class LxcRuntimeTest {
                 "cpuunits",
                 "50",
                 "features",
-                "nesting=1",
+                "nesting=1,mknod=1,mount=nfs;cifs",
                 "nameserver",
                 "192.0.2.53"));
         settings.put(
@@ -125,8 +125,23 @@ class LxcRuntimeTest {
         var bound = Files.createDirectory(directory.resolve("bound"));
         Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rwxrwxrwx"));
         volume("mp1", bound.toString(), bound, ",mp=/bound,ro=1");
-        install();
+        runtime()
+                .install(
+                        spec(),
+                        shared.resolve("template.tar.gz"),
+                        Map.of("password", "secret", "ssh-public-keys", ContainerFilesTest.KEY),
+                        log::add);
         start();
+
+        var hash = enter("cat /etc/shadow").split(":", -1)[1];
+        assertThat(enter("busybox mkpasswd -m sha512 secret " + hash.split("\\$", -1)[2]))
+                .isEqualTo(hash + "\n");
+        assertThat(enter("stat -c %u:%a /etc/shadow /root/.ssh /root/.ssh/*; cat /root/.ssh/authorized_keys"))
+                .isEqualTo("0:600\n0:700\n0:600\n" + ContainerFilesTest.KEY + "\n");
+        assertThat(log).noneMatch(line -> line.contains("secret"));
+        assertThat(enter("busybox mknod /null c 1 3 && echo created; true").contains("created"))
+                .isEqualTo(unprivileged.equals("0"))
+                .isNotEqualTo(log.toString().contains("mknod has no effect"));
 
         assertThat(runtime().running()).containsExactly(ID);
         assertThat(host.run(TIMEOUT, "ip", "link", "show", "master", "vmbr0")).contains(filtered.getFirst());
@@ -174,6 +189,54 @@ class LxcRuntimeTest {
         Await.until("the container has halted", () -> runtime().running().isEmpty());
         Await.until("the loop device is detached", () -> loopDevices().isEmpty());
         assertThat(runtime().activity(ID)).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatHasRunGrowsAndTakesAnotherNameAndAddress() throws Exception {
+        image("rootfs", "");
+        // With multiple mount protection, e2fsck and resize2fs would each wait for other nodes.
+        host.run(
+                TIMEOUT,
+                "mkfs.ext4",
+                "-q",
+                "-F",
+                directory.resolve("rootfs.raw").toString());
+        growAndRename();
+    }
+
+    @Test
+    @Tag("extended")
+    void aVolumeWithMultipleMountProtectionGrows() throws Exception {
+        image("rootfs", "");
+        growAndRename();
+    }
+
+    private void growAndRename() throws Exception {
+        settings.putAll(
+                Map.of("ostype", "debian", "hostname", "first", "net0", "name=eth0,bridge=vmbr0,ip=192.0.2.10/24"));
+        install();
+        start();
+        runtime().stop(ID);
+        assertNothingRemains();
+        host.run(
+                TIMEOUT,
+                "truncate",
+                "-s",
+                "64M",
+                directory.resolve("rootfs.raw").toString());
+        runtime().resize(spec(), "rootfs", 64 << 20, log::add);
+        settings.putAll(Map.of("hostname", "second", "net0", "name=eth0,bridge=vmbr0,ip=192.0.2.11/24"));
+        start();
+
+        assertThat(Long.parseLong(enter("echo $(($(stat -fc %b*%S /)))").strip()))
+                .isGreaterThan(50 << 20);
+        assertThat(enter("hostname; cat /etc/hostname /etc/hosts /etc/network/interfaces"))
+                .startsWith("second\nsecond\n")
+                .contains("192.0.2.11 second", "address 192.0.2.11/24")
+                .doesNotContain("first", "192.0.2.10");
+        // This finds the mounted file system; Ext4KernelTest grows one.
+        runtime().resize(spec(), "rootfs", 64 << 20, log::add);
+        assertThat(loopDevices()).hasSize(1);
     }
 
     @Test
