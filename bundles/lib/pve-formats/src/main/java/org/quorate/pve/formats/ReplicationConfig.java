@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** {@code replication.cfg}: the jobs that copy a guest's volumes to another node. */
@@ -143,10 +144,35 @@ public final class ReplicationConfig {
         return file.digest();
     }
 
+    /** Returns the lines whose {@code target} or {@code source} is a valid name, but not that of a node. */
+    public List<FormatProblem> unknownNodes(Set<String> nodes) {
+        var problems = new ArrayList<FormatProblem>();
+        for (var job : jobs()) {
+            job.values().forEach((key, node) -> {
+                if (key.matches("target|source") && !nodes.contains(node.toString())) {
+                    problems.add(new FormatProblem(
+                            FILE,
+                            job.section().lineOf(key),
+                            "the " + key + " of job " + job.id() + " is the unknown node '" + node + "'"));
+                }
+            });
+        }
+        return List.copyOf(problems);
+    }
+
     /** Returns the invalid lines, in order. */
     public List<FormatProblem> problems() {
         var problems = new ArrayList<>(new SectionSchema(Map.of(TYPE, KEYS)).problems(file));
         for (var section : file.sections()) {
+            section.properties().forEach((key, value) -> {
+                if (!key.equals("comment") && value.contains("#")) {
+                    problems.removeIf(problem -> problem.line() == section.lineOf(key));
+                    problems.add(new FormatProblem(
+                            FILE,
+                            section.lineOf(key),
+                            "the comment is read as part of " + key + "; move it to a line of its own"));
+                }
+            });
             if (!section.name().matches(ID)) {
                 problems.add(new FormatProblem(
                         FILE, section.line(), "the job ID must be " + ID_RULE + "; the job is ignored"));

@@ -126,7 +126,7 @@ public final class RunOperations implements OperationProvider {
     }
 
     @Operation("Run a replication job as soon as possible, on the guest's node.")
-    @Route("POST /nodes/{node}/replication/{id}/schedule_now")
+    @Route(value = "POST /nodes/{node}/replication/{id}/schedule_now", view = "text")
     @Command("replication run {id}")
     @Command(value = "pvesr schedule-now {id}", view = "id")
     @Allowed(value = "VM.Replicate", path = JobId.GUEST)
@@ -171,6 +171,10 @@ public final class RunOperations implements OperationProvider {
 
     private static long seconds(Optional<Instant> time) {
         return time.orElse(Instant.EPOCH).getEpochSecond();
+    }
+
+    static String text(JobId id) {
+        return id.text();
     }
 
     static ProgramResult id(JobId id) {
