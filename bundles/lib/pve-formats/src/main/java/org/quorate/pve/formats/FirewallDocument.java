@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -19,11 +20,11 @@ public final class FirewallDocument {
             Pattern.compile("(?i)\\[.*|.*]|\\W*(options|aliases|rules|ipset\\s+[a-z][\\w-]*)\\W*");
     private static final Pattern ENABLE = Pattern.compile("(?i)enable\\s*:.*");
     private static final Pattern OTHER_OPTION = Pattern.compile(
-            "(?i)((policy|log|nf|protection|layer2)_\\w+|tcp\\w+|(mac|ip)filter|(eb|nf)tables|ndp|nosmurfs|radv|dhcp)\\b.*");
+            "(?i)((policy|log|smurf|nf|protection|layer2)_\\w+|tcp\\w+|(mac|ip)filter|(eb|nf)tables|ndp|nosmurfs|radv|dhcp)\\b.*");
     private static final int QUOTED_CHARS = 60;
 
     /**
-     * An option, an alias, or a member of a set.
+     * An option, an alias, a member of a set, or a header with its kind as the name.
      *
      * @param name empty for a member of a set
      * @param value begins with {@code !} for an excluded member
@@ -41,6 +42,7 @@ public final class FirewallDocument {
     private final Map<String, Section<Entry>> sets = new LinkedHashMap<>();
     private final Map<String, Section<FirewallRule>> groups = new LinkedHashMap<>();
     private final List<FirewallRule> rules = new ArrayList<>();
+    private final List<Entry> headers = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> damage = new ArrayList<>();
     private final List<Problem> unknownOptions = new ArrayList<>();
@@ -102,6 +104,10 @@ public final class FirewallDocument {
     private LineReader header(int line, String text, String comment) {
         var header = HEADER.matcher(text);
         var kind = header.matches() ? lower(header.group(1)) + (header.group(2) == null ? "" : " NAME") : "";
+        if (!kind.isEmpty()) {
+            headers.add(
+                    new Entry(line, lower(header.group(1)), header.group(2) == null ? "" : header.group(2), comment));
+        }
         return switch (kind) {
             case "options" -> this::option;
             case "aliases" -> this::alias;
@@ -191,6 +197,19 @@ public final class FirewallDocument {
     /** Returns the rules, including the disabled ones. */
     public List<FirewallRule> rules() {
         return List.copyOf(rules);
+    }
+
+    /** Returns the headers of a kind, such as {@code ipset}, with a name that may be empty. A section may be opened several times. */
+    public List<Entry> headers(String kind, String name) {
+        return headers.stream()
+                .filter(header ->
+                        header.name().equalsIgnoreCase(kind) && header.value().equalsIgnoreCase(name))
+                .toList();
+    }
+
+    /** Returns the line of the first header after a line. */
+    Optional<Integer> headerAfter(int line) {
+        return headers.stream().map(Entry::line).filter(next -> next > line).findFirst();
     }
 
     /** Returns the lines that are skipped. */

@@ -2,12 +2,33 @@ package org.quorate.pve.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads whether a file of Proxmox VE's firewall enables it. A guest is filtered only if its own file and that of the cluster do. */
 public final class FirewallFile {
     /** The path of the cluster's file. */
     public static final String CLUSTER = "firewall/cluster.fw";
+
+    /** The options of the cluster's file that Quorate does not implement, each with the value that equals its absence. */
+    public static final Map<String, String> NEUTRAL_CLUSTER_OPTIONS =
+            Map.of("ebtables", "1", "policy_forward", "ACCEPT");
+
+    /** The same for a node's file. */
+    public static final Map<String, String> NEUTRAL_NODE_OPTIONS = Map.ofEntries(
+            Map.entry("log_level_forward", "nolog"),
+            Map.entry("smurf_log_level", "nolog"),
+            Map.entry("tcp_flags_log_level", "nolog"),
+            Map.entry("log_nf_conntrack", "0"),
+            Map.entry("nf_conntrack_allow_invalid", "0"),
+            Map.entry("nf_conntrack_helpers", ""),
+            Map.entry("nf_conntrack_max", "262144"),
+            Map.entry("nf_conntrack_tcp_timeout_established", "432000"),
+            Map.entry("nf_conntrack_tcp_timeout_syn_recv", "60"),
+            Map.entry("nftables", "0"),
+            Map.entry("protection_synflood", "0"),
+            Map.entry("protection_synflood_burst", "1000"),
+            Map.entry("protection_synflood_rate", "200"));
 
     private FirewallFile() {}
 

@@ -89,7 +89,8 @@ public record GuestDisk(String key, String volume, Map<String, String> options) 
     /** Returns whether this is a cloud-init drive, or the request {@code STORAGE:cloudinit} for one. Each start generates its content. */
     public boolean isCloudInit() {
         var name = volumeId().map(VolumeId::name).orElse("");
-        return name.equals("cloudinit") || (isCdrom() && CLOUD_INIT.matcher(name).matches());
+        return name.equals("cloudinit")
+                || (isCdrom() && CLOUD_INIT.matcher(name).matches());
     }
 
     /** Returns whether the volume is detached from the guest. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.quorate.firewall.rules.Rule.Action;
+import org.quorate.pve.formats.FirewallFile;
 
 /** The validated content of cluster.fw. */
 record ClusterFile(
@@ -18,7 +19,7 @@ record ClusterFile(
     static ClusterFile read(String content, Site site, Problems problems) {
         var document = problems.parse(content);
         var names = new Names(document, site.localNetwork(), problems);
-        var traffic = new TrafficParser(site.services());
+        var traffic = new TrafficParser(site);
         var groups = new HashMap<String, List<Rule>>();
         var groupReader = new RuleReader(RuleReader.Context.GROUP, names, Map.of(), traffic, problems);
         document.groups()
@@ -32,6 +33,7 @@ record ClusterFile(
                 names,
                 groups,
                 new RuleReader(RuleReader.Context.HOST, names, groups, traffic, problems).read(document.rules()));
+        options.accept(FirewallFile.NEUTRAL_CLUSTER_OPTIONS);
         options.finish();
         return file;
     }

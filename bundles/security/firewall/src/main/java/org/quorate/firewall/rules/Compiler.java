@@ -49,8 +49,11 @@ public final class Compiler {
     /** Returns the traffic that each macro matches, ordered by name. */
     public static Map<String, String> macros() {
         var macros = new LinkedHashMap<String, String>();
-        TrafficParser.MACROS.forEach((name, parts) ->
-                macros.put(name, parts.replaceAll("/(?![0-9])", "").replace("+", ", ")));
+        TrafficNames.MACROS.forEach((name, parts) -> macros.put(
+                name,
+                parts.replaceAll("/(?![0-9])", "")
+                        .replaceAll("(/[0-9:,]+)/", "$1 from ")
+                        .replace("+", ", ")));
         return macros;
     }
 

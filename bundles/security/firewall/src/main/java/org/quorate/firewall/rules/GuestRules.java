@@ -34,9 +34,9 @@ final class GuestRules {
         dhcp = options.flag("dhcp", true);
         var logIn = options.level("log_level_in");
         rules.add(Rule.blacklist(cluster.blacklist(), logIn));
-        rules.addAll(new RuleReader(
-                        RuleReader.Context.GUEST, names, cluster.groups(), new TrafficParser(site.services()), problems)
-                .read(document.rules()));
+        rules.addAll(
+                new RuleReader(RuleReader.Context.GUEST, names, cluster.groups(), new TrafficParser(site), problems)
+                        .read(document.rules()));
         rules.add(Rule.policy(true, options.policy("policy_in", Action.DROP), logIn));
         rules.add(Rule.policy(false, options.policy("policy_out", Action.ACCEPT), options.level("log_level_out")));
         options.finish();
@@ -110,9 +110,9 @@ final class GuestRules {
         var mac = HexFormat.ofDelimiter(":").parseHex(port.mac());
         var linkLocal = literal("fe80::%02x%02x:%02xff:fe%02x:%02x%02x"
                 .formatted((byte) (mac[0] ^ 2), mac[1], mac[2], mac[3], mac[4], mac[5]));
-        return Optional.of(listed.orElseGet(() -> Addresses.union(
-                        port.addresses().stream().map(GuestRules::literal).toList()))
-                .plus(linkLocal));
+        var configured = Addresses.union(
+                port.addresses().stream().map(GuestRules::literal).toList());
+        return Optional.of(listed.orElse(Addresses.NONE).plus(configured).plus(linkLocal));
     }
 
     private static Addresses literal(String address) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.pve.formats.FirewallDocument;
+import org.quorate.pve.formats.FirewallFile;
 
 /** The rules for a node's own traffic. Immutable. */
 public final class HostRules {
@@ -38,6 +39,7 @@ public final class HostRules {
         checkTcpFlags = options.flag("tcpflags", false);
         var logIn = options.level("log_level_in");
         var logOut = options.level("log_level_out");
+        options.accept(FirewallFile.NEUTRAL_NODE_OPTIONS);
         options.finish();
         logLimit = cluster.logLimit();
 
@@ -45,9 +47,9 @@ public final class HostRules {
         members = ClusterRules.members(site);
         others.add(Rule.blacklist(cluster.blacklist(), logIn));
         others.addAll(ClusterRules.neighbors(site, names.localNetwork()));
-        others.addAll(new RuleReader(
-                        RuleReader.Context.HOST, names, cluster.groups(), new TrafficParser(site.services()), problems)
-                .read(document.rules()));
+        others.addAll(
+                new RuleReader(RuleReader.Context.HOST, names, cluster.groups(), new TrafficParser(site), problems)
+                        .read(document.rules()));
         others.addAll(cluster.rules());
         others.addAll(
                 ClusterRules.management(site, names.set("management").orElse(Addresses.NONE), names.localNetwork()));

@@ -33,7 +33,7 @@ final class Names {
             try {
                 aliases.put(alias.name().toLowerCase(Locale.ROOT), Addresses.parse(alias.value()));
             } catch (InvalidLine e) {
-                problems.skipped(alias.line(), e);
+                problems.skipped(alias.line(), e.in("cidr"));
             }
         }
         for (var set : document.sets()) {
@@ -45,7 +45,7 @@ final class Names {
                             .ranges()
                             .forEach(range -> members.add(new Addresses.Member(range, excluded)));
                 } catch (InvalidLine e) {
-                    problems.skipped(entry.line(), e);
+                    problems.skipped(entry.line(), e.in("cidr"));
                 }
             }
             sets.put(set.name().toLowerCase(Locale.ROOT), Addresses.of(members));

@@ -91,6 +91,11 @@ final class Options {
         return enabled ? "limit rate " + rate + "/" + unit + " burst " + Math.max(1, burst) + " packets" : "";
     }
 
+    /** Reads the options that have the given value, and therefore need no rule. */
+    void accept(Map<String, String> neutral) {
+        unread.values().removeIf(option -> option.value().equalsIgnoreCase(neutral.get(option.name())));
+    }
+
     /** Reports the options that were not read. */
     void finish() {
         unread.values()

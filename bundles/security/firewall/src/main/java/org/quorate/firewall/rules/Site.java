@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param apiPorts the TCP port of the REST API, if the node serves it
  * @param shellPorts the TCP port of the node's shell, if it has one
  * @param services the ports by service name
+ * @param protocols the IP protocol numbers by name
  */
 public record Site(
         String node,
@@ -25,7 +26,8 @@ public record Site(
         List<Integer> deviceServerPorts,
         List<Integer> apiPorts,
         List<Integer> shellPorts,
-        Map<String, Integer> services) {
+        Map<String, Integer> services,
+        Map<String, Integer> protocols) {
     /**
      * A link of the cluster.
      *

@@ -48,17 +48,18 @@ final class Machine {
                 .collect(Collectors.toSet());
     }
 
-    static Map<String, Integer> services() throws IOException {
-        var services = new HashMap<String, Integer>();
-        read(Path.of("/etc/services"))
+    /** Returns the numbers in {@code /etc/services} or {@code /etc/protocols}, by each name and alias in lower case. */
+    static Map<String, Integer> numbers(Path file) throws IOException {
+        var numbers = new HashMap<String, Integer>();
+        read(file)
                 .map(line ->
                         line.split("#", 2)[0].strip().toLowerCase(Locale.ROOT).split("\\s+"))
-                .filter(fields -> fields.length > 1 && fields[1].matches("[0-9]{1,5}/.*"))
+                .filter(fields -> fields.length > 1 && fields[1].matches("[0-9]{1,5}(/.*)?"))
                 .forEach(fields -> IntStream.range(0, fields.length)
                         .filter(i -> i != 1)
-                        .forEach(i -> services.putIfAbsent(
+                        .forEach(i -> numbers.putIfAbsent(
                                 fields[i], Integer.valueOf(fields[1].split("/", 2)[0]))));
-        return Map.copyOf(services);
+        return Map.copyOf(numbers);
     }
 
     /** Returns the connections to the login ports, except those from this machine and other nodes. */

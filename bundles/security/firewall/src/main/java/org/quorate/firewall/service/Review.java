@@ -2,7 +2,9 @@ package org.quorate.firewall.service;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.filter.FirewallProblem;
 import org.quorate.firewall.rules.Compiler;
@@ -48,6 +50,19 @@ final class Review {
             result = new Result(inputs, compiler.problems());
             last = result;
         }
-        return result.problems();
+        var misplaced = sources.files().stream()
+                .filter(path -> !FirewallFile.isFirewall(path))
+                .map(path -> new FirewallProblem(path, 1, "the file is ignored", remedy(path), ""));
+        return Stream.concat(misplaced, result.problems().stream()).toList();
+    }
+
+    private static String remedy(String path) {
+        var name = path.replaceAll(".*/|\\.fw$", "");
+        var inDirectory = "firewall/" + name.toLowerCase(Locale.ROOT) + ".fw";
+        if (FirewallFile.isFirewall(inDirectory)) {
+            return "move it to " + inDirectory;
+        }
+        var node = path.startsWith("nodes/") ? path.split("/", -1)[1] : name.replaceFirst("^host$", "NODE");
+        return "if it has a node's rules, move it to " + FirewallFile.ofNode(node);
     }
 }

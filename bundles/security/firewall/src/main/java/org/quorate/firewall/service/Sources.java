@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.KnownNodes;
 import org.quorate.firewall.rules.Addresses;
 import org.quorate.firewall.rules.Site;
+import org.quorate.pve.edit.FirewallPaths;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
@@ -34,7 +36,9 @@ final class Sources {
     private final KnownNodes nodes;
     private final List<Integer> apiPorts;
     private final List<Integer> shellPorts;
-    private volatile @Nullable Map<String, Integer> services;
+    private volatile @Nullable Numbers numbers;
+
+    private record Numbers(Map<String, Integer> services, Map<String, Integer> protocols) {}
 
     /** Takes the node's {@code --rest} and {@code --ssh}, each {@code [ADDRESS:]PORT}. */
     Sources(ClusterTree tree, KnownNodes nodes, @Nullable String rest, @Nullable String ssh) {
@@ -98,14 +102,17 @@ final class Sources {
 
     /** Returns all guests that have a file. */
     List<Long> guests() throws IOException {
+        return files().stream()
+                .flatMap(path -> FirewallFile.guestOf(path).stream())
+                .toList();
+    }
+
+    /** Returns the paths of the files that are meant for the firewall, even misplaced ones. */
+    List<String> files() throws IOException {
         try {
-            return !tree.has("firewall")
-                    ? List.of()
-                    : tree.list(tree.entry("firewall").inode()).stream()
-                            .flatMap(entry -> FirewallFile.guestOf("firewall/" + entry.name()).stream())
-                            .toList();
+            return FirewallPaths.find(tree);
         } catch (TreeException e) {
-            throw new IOException("cannot list the directory firewall: " + e.getMessage(), e);
+            throw new IOException("cannot list the firewall files: " + e.getMessage(), e);
         }
     }
 
@@ -137,10 +144,10 @@ final class Sources {
                 .filter(address -> config != null || !address.isLoopbackAddress())
                 .map(link ->
                         Addresses.union(List.of(networkOf.apply(link), networkOf.apply(nodes.managementAddress()))));
-        var known = services;
+        var known = numbers;
         if (known == null) {
-            known = Machine.services();
-            services = known;
+            known = new Numbers(Machine.numbers(Path.of("/etc/services")), Machine.numbers(Path.of("/etc/protocols")));
+            numbers = known;
         }
         return new Site(
                 node(),
@@ -158,6 +165,7 @@ final class Sources {
                         .toList(),
                 apiPorts,
                 shellPorts,
-                known);
+                known.services(),
+                known.protocols());
     }
 }

@@ -151,4 +151,43 @@ class CompilerTest {
                 .contains("ip saddr { 192.0.2.0/24, 198.51.100.1 } counter accept")
                 .doesNotContain("cluster.fw", "dport 22");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Webmin(DROP)                                 | tcp th dport 10000
+            SSH(DROP) -p tcp -dport 22                   | tcp th dport 22
+            DNS(DROP) -p udp                             | udp th dport 53
+            VNC(DROP) -dport 5990:7000                   | tcp th dport 5990-5999
+            IPsec(DROP) -sport 1:1023                    | udp th sport 500 th dport 500
+            DHCPfwd(DROP)                                | udp th sport 67-68 th dport 67-68
+            DHCPv6(DROP)                                 | udp th sport 546-547 th dport 546-547
+            SMB(DROP) -dport 2000                        | udp th sport 137 th dport 2000
+            Trcrt(DROP) -p ipv6-icmp                     | 58 icmpv6 type 128
+            DROP -p icmp -icmp-type address-mask-request | 1 icmp type 17
+            DROP -p icmp -icmp-type TOS-host-redirect    | 1 icmp type 5 icmp code 3
+            DROP -p icmpv6 -icmp-type reject-route       | 58 icmpv6 type 1 icmpv6 code 6
+            DROP -p ETHERIP                              | 97
+            """)
+    void aRuleMatchesExactlyItsTraffic(String rule, String match) {
+        assertThat(table(ENABLED + "[RULES]\nIN " + rule).lines().filter(line -> line.contains("cluster.fw:4")))
+                .containsExactly("    meta l4proto " + match + " counter drop comment \"cluster.fw:4\"");
+    }
+
+    @Test
+    void anOptionThatIsNotImplementedIsReportedUnlessItHasItsDefault() {
+        assertThat(new Compiler(Sites.site(), ENABLED + "ebtables: 1\npolicy_forward: DROP").problems())
+                .extracting(FirewallProblem::line)
+                .containsExactly(4);
+    }
+
+    @Test
+    void anIpFilterAddsToTheAddressesOfAContainer() {
+        var ports = List.of(new GuestPort(0, "veth0", "02:00:00:00:00:01", List.of("192.0.2.1")));
+        var guests = new Compiler(Sites.site(), ENABLED)
+                .guests(Map.of(200L, ENABLED + "[IPSET ipfilter-net0]\n192.0.2.99"), Map.of(200L, ports));
+
+        assertThat(guests.table())
+                .contains(
+                        "ip saddr != { 192.0.2.1, 192.0.2.99 }", "arp saddr ip != { 0.0.0.0, 192.0.2.1, 192.0.2.99 }");
+    }
 }

@@ -14,7 +14,7 @@ class FieldsTest {
         "IN ALLOW, action",
         "GROUP none, action",
         "IN Nope(DROP), macro",
-        "IN SSH(DROP) -p tcp, macro",
+        "IN SSH(DROP) -p udp, macro",
         "IN DROP -i a/b, iface",
         "IN DROP -source +none, source",
         "IN DROP -dest 1.2.3, dest",
@@ -40,6 +40,16 @@ class FieldsTest {
 
     @Test
     void macrosAreListedWithTheirTraffic() {
-        assertThat(Compiler.macros()).containsEntry("DNS", "udp/53, tcp/53").containsEntry("IPsec", "udp/500, esp");
+        assertThat(Compiler.macros())
+                .hasSize(86)
+                .containsEntry("DNS", "udp/53, tcp/53")
+                .containsEntry("IPsec", "udp/500 from 500, esp");
+    }
+
+    @Test
+    void invalidAliasesAndSetEntriesNameTheAddress() {
+        assertThat(new Compiler(Sites.site(), "[ALIASES]\na 1.2.3\n[IPSET s]\nb").problems())
+                .extracting(FirewallProblem::field)
+                .containsExactly("cidr", "cidr");
     }
 }

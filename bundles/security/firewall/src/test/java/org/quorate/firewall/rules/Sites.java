@@ -25,7 +25,8 @@ public final class Sites {
                 List.of(5403),
                 List.of(8443),
                 List.of(),
-                Map.of("domain", 53));
+                Map.of("domain", 53),
+                Map.of("etherip", 97));
     }
 
     public static Site site() {

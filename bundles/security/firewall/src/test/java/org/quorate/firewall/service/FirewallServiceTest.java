@@ -18,6 +18,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
@@ -48,6 +50,29 @@ class FirewallServiceTest {
             service.close();
         }
         assertThat(tree.watched()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "firewall/n2.fw, nodes/n2/host.fw",
+        "nodes/n2/n2.fw, nodes/n2/host.fw",
+        "cluster.fw, firewall/cluster.fw",
+        "nodes/n1/100.fw, firewall/100.fw"
+    })
+    void aMisplacedFileIsReportedWithItsProperPath(String path, String proper) throws Exception {
+        write(path, "[RULES]\nIN DROP\n");
+        write(proper, "");
+        assertThat(new Review(new Sources(tree, new OneNode(), null, null)).all())
+                .singleElement()
+                .asString()
+                .startsWith(path)
+                .endsWith("move it to " + proper);
+    }
+
+    @Test
+    void protocolsAreKnownByNameAndAlias(@TempDir Path directory) throws Exception {
+        var file = Files.writeString(directory.resolve("protocols"), "# 1\nospf\t89\tOSPFIGP # routing\n");
+        assertThat(Machine.numbers(file)).isEqualTo(Map.of("ospf", 89, "ospfigp", 89));
     }
 
     private void write(String path, String text) {

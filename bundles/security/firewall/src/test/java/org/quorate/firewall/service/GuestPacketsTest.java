@@ -34,7 +34,6 @@ class GuestPacketsTest {
 
     private static final String WEB = ENABLED + """
             [IPSET ipfilter-net0]
-            10.0.0.10
             10.0.1.110
             fd00:1::10
             fd00:2::110
@@ -114,7 +113,13 @@ class GuestPacketsTest {
         var compiler = new Compiler(Sites.site(), CLUSTER);
         var guests = compiler.guests(
                 Map.of(100L, WEB, 101L, DB, 102L, ENABLED),
-                Map.of(100L, port("web0", 10), 101L, port("db0", 20, "10.0.0.20"), 102L, port("forger0", 99)));
+                Map.of(
+                        100L,
+                        port("web0", 10, "10.0.0.10"),
+                        101L,
+                        port("db0", 20, "10.0.0.20"),
+                        102L,
+                        port("forger0", 99)));
         assertThat(compiler.problems()).singleElement().asString().contains("REJECT acts as DROP");
         Files.writeString(directory.resolve("rules.nft"), compiler.host("").table() + guests.table());
         Files.writeString(directory.resolve("probe.nft"), Nft.BRIDGE_PROBE);

@@ -25,7 +25,7 @@ class PacketsTest {
     private static final String SERVER = """
             import select, socket, sys
             sockets = []
-            for port in 22, 53, 80, 443, 5403, 5405, 6000, 8443, 60000:
+            for port in 22, 53, 80, 443, 5403, 5405, 6000, 8443, 10000, 60000:
                 sockets.append(socket.create_server(("::", port), family=socket.AF_INET6, dualstack_ipv6=True, backlog=99))
                 for address in sys.argv[1:]:
                     sockets.append(socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM))
@@ -214,5 +214,28 @@ class PacketsTest {
                 """);
 
         assertThat(node.run("nft", "list", "ruleset")).contains("10.8.249.1", "host.fw:10");
+    }
+
+    @Test
+    void everyMacroLoadsAndOptionsRestrictOne() throws Exception {
+        var macros = Compiler.macros().keySet().stream()
+                .map(name -> "OUT " + name + "(DROP)\n")
+                .collect(Collectors.joining());
+        load(ENABLED + "policy_in: ACCEPT\n[RULES]\n" + macros, """
+                [RULES]
+                IN Webmin(DROP)
+                IN SSH(DROP) -p tcp
+                IN DNS(DROP) -p udp
+                IN DROP -p icmp -icmp-type address-mask-request
+                IN DROP -p etherip
+                """);
+
+        expect(others, """
+                tcp 192.0.2.9 10.0.0.1 10000 dropped
+                tcp 192.0.2.9 10.0.0.1 22 dropped
+                udp 192.0.2.9 10.0.0.1 53 dropped
+                tcp 192.0.2.9 10.0.0.1 53 open
+                """);
+        assertThat(node.run("nft", "--numeric", "list", "ruleset")).contains("icmp type 17", "l4proto 97");
     }
 }
