@@ -7,6 +7,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.FirewallFile;
+import org.quorate.spi.operation.ApiCompatibility;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OpenParameters;
@@ -24,18 +25,19 @@ import org.quorate.tree.ClusterTree;
     "NOUN=",
     "ID=",
     "OWNER=the cluster",
-    "INDEX=" + Allowed.USERS,
     "AUDIT=Sys.Audit",
     "MODIFY=Sys.Modify",
     "PLACE=/"
 })
-public final class ClusterFirewallOperations extends FirewallOperations<FirewallOperations.OnlyFile>
+public final class ClusterFirewallOperations extends AddressOperations<FirewallOperations.OnlyFile>
         implements OperationProvider {
     private final RuleFile file;
 
     /** Creates the operations. */
     @Activate
-    public ClusterFirewallOperations(@Reference ClusterTree tree, @Reference Demands demands) {
+    public ClusterFirewallOperations(
+            @Reference ClusterTree tree, @Reference Demands demands, @Reference ApiCompatibility compatibility) {
+        super(compatibility);
         file = new RuleFile(tree, demands, FirewallFile.CLUSTER, OptionSet.CLUSTER);
     }
 
@@ -59,30 +61,6 @@ public final class ClusterFirewallOperations extends FirewallOperations<Firewall
             UpdateParameters update)
             throws InterruptedException {
         file.setOptions(options.values(), update);
-    }
-
-    @Operation("List the address aliases of the cluster.")
-    @Route("GET /cluster/firewall/aliases")
-    @Command("firewall alias list")
-    @Allowed(AUDIT)
-    public List<FirewallReplies.Alias> aliases() {
-        return file.aliases();
-    }
-
-    @Operation("List the IP sets of the cluster.")
-    @Route("GET /cluster/firewall/ipset")
-    @Command("firewall ipset list")
-    @Allowed(AUDIT)
-    public List<FirewallReplies.IpSet> sets() {
-        return file.sets();
-    }
-
-    @Operation("List the security groups.\nThe rules of a guest can use them, so any user may read their names.")
-    @Route("GET /cluster/firewall/groups")
-    @Command("firewall group list")
-    @Allowed(Allowed.USERS)
-    public List<FirewallReplies.Group> groups() {
-        return file.groups();
     }
 
     @Operation("List the macros, with the traffic that each matches.")

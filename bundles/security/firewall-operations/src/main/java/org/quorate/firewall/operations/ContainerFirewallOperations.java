@@ -6,6 +6,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.operation.ApiCompatibility;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Placeholders;
 import org.quorate.tree.ClusterTree;
@@ -17,7 +18,10 @@ public final class ContainerFirewallOperations extends GuestFirewallOperations i
     /** Creates the operations. */
     @Activate
     public ContainerFirewallOperations(
-            @Reference ClusterTree tree, @Reference Demands demands, @Reference NodeIdentity self) {
-        super(GuestType.LXC, tree, demands, self);
+            @Reference ClusterTree tree,
+            @Reference Demands demands,
+            @Reference NodeIdentity self,
+            @Reference ApiCompatibility compatibility) {
+        super(GuestType.LXC, tree, demands, self, compatibility);
     }
 }

@@ -58,6 +58,13 @@ public final class FirewallReplies {
     /** An IP set. */
     public record IpSet(String name, Optional<String> comment, String digest) implements Reply {}
 
+    /** An entry of an IP set; {@code nomatch} excludes the address. */
+    public record SetMember(String cidr, boolean nomatch, Optional<String> comment, String digest) implements Reply {}
+
+    /** An alias or an IP set that rules can use as {@code ref}. */
+    public record AddressName(String type, String name, String ref, String scope, Optional<String> comment)
+            implements Reply {}
+
     /** A security group. */
     public record Group(String group, Optional<String> comment, String digest) implements Reply {}
 

@@ -1,11 +1,11 @@
 package org.quorate.firewall.operations;
 
-import java.util.List;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.operation.ApiCompatibility;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OpenParameters;
@@ -23,12 +23,11 @@ import org.quorate.tree.ClusterTree;
     "ROUTE=/nodes/{node}/$TYPE/{vmid}/firewall",
     "ID={vmid}",
     "OWNER=a $GUEST",
-    "INDEX=VM.Audit",
     "AUDIT=VM.Audit",
     "MODIFY=VM.Config.Network",
     "PLACE=/vms/{vmid}"
 })
-public abstract class GuestFirewallOperations extends FirewallOperations<GuestFirewallOperations.Guest> {
+public abstract class GuestFirewallOperations extends AddressOperations<GuestFirewallOperations.Guest> {
     private final GuestType type;
     private final ClusterTree tree;
     private final Demands demands;
@@ -37,7 +36,9 @@ public abstract class GuestFirewallOperations extends FirewallOperations<GuestFi
     /** The guest that a call names. */
     public record Guest(@Field("guest ID") Vmid vmid) {}
 
-    GuestFirewallOperations(GuestType type, ClusterTree tree, Demands demands, NodeIdentity self) {
+    GuestFirewallOperations(
+            GuestType type, ClusterTree tree, Demands demands, NodeIdentity self, ApiCompatibility compatibility) {
+        super(compatibility);
         this.type = type;
         this.tree = tree;
         this.demands = demands;
@@ -76,21 +77,5 @@ public abstract class GuestFirewallOperations extends FirewallOperations<GuestFi
             UpdateParameters update)
             throws InterruptedException {
         file(guest).setOptions(options.values(), update);
-    }
-
-    @Operation("List the address aliases of a $GUEST.")
-    @Route("GET /nodes/{node}/$TYPE/{vmid}/firewall/aliases")
-    @Command("firewall $NOUN alias list {vmid}")
-    @Allowed(value = AUDIT, path = PLACE)
-    public List<FirewallReplies.Alias> aliases(Guest guest) {
-        return file(guest).aliases();
-    }
-
-    @Operation("List the IP sets of a $GUEST.")
-    @Route("GET /nodes/{node}/$TYPE/{vmid}/firewall/ipset")
-    @Command("firewall $NOUN ipset list {vmid}")
-    @Allowed(value = AUDIT, path = PLACE)
-    public List<FirewallReplies.IpSet> sets(Guest guest) {
-        return file(guest).sets();
     }
 }

@@ -7,6 +7,7 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.FirewallFile;
+import org.quorate.spi.operation.ApiCompatibility;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.OpenParameters;
@@ -24,7 +25,6 @@ import org.quorate.tree.ClusterTree;
     "NOUN=host",
     "ID=",
     "OWNER=this node",
-    "INDEX=" + Allowed.USERS,
     "AUDIT=Sys.Audit",
     "MODIFY=Sys.Modify",
     "PLACE=/nodes/{node}"
@@ -36,7 +36,11 @@ public final class HostFirewallOperations extends FirewallOperations<FirewallOpe
     /** Creates the operations. */
     @Activate
     public HostFirewallOperations(
-            @Reference ClusterTree tree, @Reference Demands demands, @Reference NodeIdentity self) {
+            @Reference ClusterTree tree,
+            @Reference Demands demands,
+            @Reference NodeIdentity self,
+            @Reference ApiCompatibility compatibility) {
+        super(compatibility);
         file = new RuleFile(tree, demands, FirewallFile.ofNode(self.name().split("\\.", 2)[0]), OptionSet.NODE);
     }
 

@@ -28,26 +28,54 @@ import org.quorate.pve.formats.FirewallRule;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
 
-/** Reads and edits one firewall file, and reports failures as {@link OperationException}. Thread safe. */
-record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, OptionSet supported) {
+/**
+ * Reads and edits one firewall file, and reports failures as {@link OperationException}. Thread safe.
+ *
+ * @param group the security group whose rules are meant; empty for {@code [RULES]}
+ */
+record RuleFile(ClusterTree tree, Supplier<Firewall> firewall, String path, OptionSet supported, String group) {
     private static final int MAX_PROBLEMS = 100;
 
     /** Looks the firewall up for each check, so that other calls neither activate nor need it. */
     RuleFile(ClusterTree tree, Demands demands, String path, OptionSet supported) {
         this(
-                new ConfigFiles(tree),
+                tree,
                 () -> demands.find(Firewall.class).orElseThrow(() -> OperationException.unavailable("firewall")),
                 path,
-                supported);
+                supported,
+                "");
+    }
+
+    RuleFile ofGroup(String name) {
+        return new RuleFile(tree, firewall, path, supported, name);
+    }
+
+    /** Parses any firewall file. */
+    FirewallDocument document(String file) {
+        return parse(new ConfigFiles(tree).read(file));
+    }
+
+    private byte[] content() {
+        return new ConfigFiles(tree).read(path);
+    }
+
+    private FirewallEditor editor(byte[] content) {
+        var editor = new FirewallEditor(content, group);
+        if (!group.isEmpty() && !NameKind.GROUP.isDefined(editor.document(), group)) {
+            throw NameKind.GROUP.missing(group, path);
+        }
+        return editor;
     }
 
     FirewallReplies.Options options() {
-        var content = files.read(path);
+        var content = content();
         var values = new TreeMap<String, Object>();
         for (var option : parse(content).options()) {
             values.put(
                     option.name(),
-                    option.value().matches("[0-9]{1,18}") ? (Object) Long.valueOf(option.value()) : option.value());
+                    option.value().matches("[0-9]{1,18}") && !supported.texts().contains(option.name())
+                            ? (Object) Long.valueOf(option.value())
+                            : option.value());
         }
         return new FirewallReplies.Options(values, Digest.of(content));
     }
@@ -68,11 +96,11 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
     }
 
     List<FirewallReplies.Rule> rules() {
-        var content = files.read(path);
+        var content = content();
         var digest = Digest.of(content);
         var errors = errors(content);
         var rules = new ArrayList<FirewallReplies.Rule>();
-        for (var rule : parse(content).rules()) {
+        for (var rule : editor(content).rules()) {
             rules.add(new FirewallReplies.Rule(
                     rules.size(),
                     rule.enabled(),
@@ -92,7 +120,7 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
     void add(int position, Map<String, String> values, DigestParameter digest) throws InterruptedException {
         var rule = ruleOf(values);
         edit(digest, editor -> {
-            int place = Math.min(position, editor.document().rules().size());
+            int place = Math.min(position, editor.rules().size());
             editor.insert(place, rule);
             requireValid(editor, place);
         });
@@ -106,7 +134,7 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
                 name -> FirewallRule.OPTIONS.contains(name)
                         || Set.of("macro", "comment").contains(name));
         edit(update.digest(), editor -> {
-            var before = at(editor.document().rules(), position);
+            var before = at(editor.rules(), position);
             if (!changes.isEmpty()) {
                 var fields = optionalFields(before);
                 fields.putAll(Map.of(
@@ -126,41 +154,22 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
 
     void remove(int position, DigestParameter digest) throws InterruptedException {
         edit(digest, editor -> {
-            at(editor.document().rules(), position);
+            at(editor.rules(), position);
             editor.remove(position);
         });
     }
 
     List<FirewallReplies.LineProblem> problems() {
-        return check(files.read(path)).stream()
+        return check(content()).stream()
                 .limit(MAX_PROBLEMS)
                 .map(problem -> new FirewallReplies.LineProblem(
                         path, problem.line(), problem.message() + "; " + problem.remedy()))
                 .toList();
     }
 
-    List<FirewallReplies.Alias> aliases() {
-        return list(
-                FirewallDocument::aliases,
-                (alias, digest) -> new FirewallReplies.Alias(
-                        alias.name(), alias.value(), FirewallReplies.present(alias.comment()), digest));
-    }
-
-    List<FirewallReplies.IpSet> sets() {
-        return list(
-                FirewallDocument::sets,
-                (set, digest) -> new FirewallReplies.IpSet(set.name(), FirewallReplies.present(set.comment()), digest));
-    }
-
-    List<FirewallReplies.Group> groups() {
-        return list(
-                FirewallDocument::groups,
-                (group, digest) ->
-                        new FirewallReplies.Group(group.name(), FirewallReplies.present(group.comment()), digest));
-    }
-
-    private <T, R> List<R> list(Function<FirewallDocument, List<T>> items, BiFunction<T, String, R> reply) {
-        var content = files.read(path);
+    /** Converts items of the file, given its digest. */
+    <T, R> List<R> list(Function<FirewallDocument, List<T>> items, BiFunction<T, String, R> reply) {
+        var content = content();
         var digest = Digest.of(content);
         return items.apply(parse(content)).stream()
                 .map(item -> reply.apply(item, digest))
@@ -173,7 +182,8 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
 
     private <T> T at(List<T> rules, int position) {
         if (position >= rules.size()) {
-            throw OperationException.notFound("rule " + position + " of " + path);
+            throw OperationException.notFound("no rule at position " + position + ": this rule of "
+                    + (group.isEmpty() ? path : "the group " + group));
         }
         return rules.get(position);
     }
@@ -208,9 +218,9 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
     }
 
     /** In a damaged file, the section of a line is uncertain, and a change would not be applied. */
-    private void edit(DigestParameter digest, Consumer<FirewallEditor> edit) throws InterruptedException {
-        files.update(path, digest, content -> {
-            var editor = new FirewallEditor(content);
+    void edit(DigestParameter digest, Consumer<FirewallEditor> edit) throws InterruptedException {
+        new ConfigFiles(tree).update(path, digest, content -> {
+            var editor = editor(content);
             requireIntact(editor, "is");
             edit.accept(editor);
             requireIntact(editor, "would be");
@@ -229,10 +239,16 @@ record RuleFile(ConfigFiles files, Supplier<Firewall> firewall, String path, Opt
 
     /** Checks an enabled copy of a rule, because the compiler ignores disabled ones. */
     private void requireValid(FirewallEditor editor, int position) {
-        var rule = editor.document().rules().get(position);
-        var copy = new FirewallEditor(editor.bytes());
+        var rule = editor.rules().get(position);
+        var copy = editor(editor.bytes());
         copy.replace(position, new FirewallRule(0, true, rule.type(), rule.action(), rule.macro(), rule.options(), ""));
         requireValid(copy.bytes(), List.of(rule.line()));
+    }
+
+    /** Replaces a line, and refuses it if the compiler would skip it. */
+    void write(FirewallEditor editor, int line, String text, String comment) {
+        editor.setLine(line, text, comment);
+        requireValid(editor.bytes(), List.of(line));
     }
 
     private void requireValid(byte[] content, List<Integer> lines) {

@@ -6,6 +6,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.spi.operation.ApiCompatibility;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Placeholders;
 import org.quorate.tree.ClusterTree;
@@ -16,7 +17,11 @@ import org.quorate.tree.ClusterTree;
 public final class VmFirewallOperations extends GuestFirewallOperations implements OperationProvider {
     /** Creates the operations. */
     @Activate
-    public VmFirewallOperations(@Reference ClusterTree tree, @Reference Demands demands, @Reference NodeIdentity self) {
-        super(GuestType.QEMU, tree, demands, self);
+    public VmFirewallOperations(
+            @Reference ClusterTree tree,
+            @Reference Demands demands,
+            @Reference NodeIdentity self,
+            @Reference ApiCompatibility compatibility) {
+        super(GuestType.QEMU, tree, demands, self, compatibility);
     }
 }

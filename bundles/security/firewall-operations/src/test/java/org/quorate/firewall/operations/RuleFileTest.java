@@ -11,7 +11,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.quorate.filter.Firewall;
 import org.quorate.filter.FirewallProblem;
-import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.edit.DigestParameter;
 import org.quorate.pve.edit.UpdateParameters;
 import org.quorate.pve.formats.FirewallDocument;
@@ -25,13 +24,13 @@ class RuleFileTest {
     private byte[] content = "[RULES]\nIN DROP -source bad\nIN ACCEPT # last\n".getBytes(UTF_8);
 
     private final RuleFile file = new RuleFile(
-            new ConfigFiles(fake(ClusterTree.class, (_, method, arguments) -> {
+            fake(ClusterTree.class, (_, method, arguments) -> {
                 if (method.getName().equals("update")) {
                     content = ((FileEdit<?>) arguments[1]).apply(content);
                     return true;
                 }
                 return content;
-            })),
+            }),
             () -> fake(
                     Firewall.class,
                     (_, _, arguments) -> FirewallDocument.parse((String) arguments[1]).rules().stream()
@@ -41,7 +40,8 @@ class RuleFileTest {
                                     "f", rule.line(), "unknown (line skipped)", "define it", "source"))
                             .toList()),
             "firewall/cluster.fw",
-            OptionSet.CLUSTER);
+            OptionSet.CLUSTER,
+            "");
 
     private static <T> T fake(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
@@ -85,7 +85,8 @@ class RuleFileTest {
         var digest = new DigestParameter(file.rule(0).digest());
         file.remove(0, digest);
         assertThatThrownBy(() -> file.remove(0, digest)).hasMessageContaining("modified configuration");
-        assertThatThrownBy(() -> file.remove(1, DigestParameter.ANY)).hasMessageContaining("does not exist");
+        assertThatThrownBy(() -> file.remove(1, DigestParameter.ANY))
+                .hasMessageContainingAll("no rule at position 1", "does not exist");
         content = "[RULEZ]\n".getBytes(UTF_8);
         assertThatThrownBy(() -> file.setOptions(Map.of("enable", "1"), PLAIN))
                 .hasMessageContaining("damaged; edit line 1");
