@@ -38,5 +38,10 @@
       <artifactId>org.quorate.plugin.kit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>jakarta.json</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -19,7 +19,7 @@ import org.quorate.storage.Volume;
  */
 @ConsumerType
 public interface StorageDriver {
-    /** The service property with the type, as in {@code storage.cfg}. The built-in types cannot be replaced. */
+    /** The service property with the type, as in {@code storage.cfg}. Of the built-in types, only lvmthin and rbd can be replaced. */
     String TYPE = "quorate.storage.type";
 
     /** Mounts or connects the storage, unless it is connected. Called before each operation on volumes. */
@@ -55,4 +55,26 @@ public interface StorageDriver {
 
     /** Deletes a volume. Does nothing if it does not exist. */
     void free(StorageSettings storage, String name, StorageLock lock) throws StorageException, InterruptedException;
+
+    /**
+     * Grows an existing volume that is smaller than {@code bytes}. The new space must read as zeros. The default refuses.
+     *
+     * @param inUse whether QEMU has the volume open; QEMU then grows a file itself, but not a block device
+     * @return the new size in bytes, which may be rounded up
+     */
+    default long resize(StorageSettings storage, String name, long bytes, boolean inUse, StorageLock lock)
+            throws StorageException, InterruptedException {
+        throw new StorageException("the plugin for the type " + storage.type()
+                + " cannot resize volumes; move the disk to another storage");
+    }
+
+    /**
+     * Renames an existing, unused volume, for a template. Fails if the new name exists.
+     *
+     * @return false if the driver cannot rename volumes, which is the default
+     */
+    default boolean rename(StorageSettings storage, String name, String newName, StorageLock lock)
+            throws StorageException, InterruptedException {
+        return false;
+    }
 }

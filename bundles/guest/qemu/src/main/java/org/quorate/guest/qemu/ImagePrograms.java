@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.quorate.guest.qemu.config.Host;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.storage.Volume;
+import org.quorate.support.RbdImage;
 
 /** Runs QEMU's programs for disk images. */
 public final class ImagePrograms {
@@ -26,10 +28,16 @@ public final class ImagePrograms {
     public static Process serve(Volume volume, boolean writable, Path socket) throws IOException {
         var json = JsonProvider.provider();
         var format = VmConfig.format(volume);
-        var file = json.createObjectBuilder()
-                .add("driver", Images.inspect("disk", volume) == Host.Backing.DEVICE ? "host_device" : "file")
-                .add("filename", volume.path().toAbsolutePath().toString())
-                .add("locking", writable ? "auto" : "off");
+        var driver = Images.inspect("disk", volume) == Host.Backing.DEVICE ? "host_device" : "file";
+        var file = json.createObjectBuilder(RbdImage.of(volume.path())
+                .map(RbdImage::options)
+                .orElseGet(() -> Map.of(
+                        "driver",
+                        driver,
+                        "filename",
+                        volume.path().toAbsolutePath().toString(),
+                        "locking",
+                        writable ? "auto" : "off")));
         var node = json.createObjectBuilder().add("driver", format).add("file", file);
         var call = QEMU_NBD.prepare(List.of(
                 "--socket=" + socket.toAbsolutePath(),

@@ -1,22 +1,19 @@
 package org.quorate.guest.qemu;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import org.quorate.guest.qemu.config.Firmware;
 import org.quorate.guest.qemu.config.Host.Backing;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.storage.Volume;
+import org.quorate.support.ImageFiles;
+import org.quorate.support.RbdImage;
 
 /** Inspects and fills the volumes of a VM. */
 final class Images {
-    private static final int HEADER_BYTES = 16 * 1024;
     private static final int FILE_TYPE = 0xf000;
     private static final int BLOCK_DEVICE = 0x6000;
 
@@ -24,10 +21,13 @@ final class Images {
 
     /** Returns what stores a volume, and refuses an image whose header would make QEMU need another file. */
     static Backing inspect(String key, Volume volume) throws IOException {
+        if (RbdImage.of(volume.path()).isPresent()) {
+            return Backing.DEVICE;
+        }
         if (!Files.exists(volume.path())) {
             throw new IOException(key + ": " + volume.path() + " does not exist; restore it, or remove the drive");
         }
-        if (!VmConfig.format(volume).equals("raw") && !isSelfContained(volume)) {
+        if (!ImageFiles.isSelfContained(volume.path(), VmConfig.format(volume))) {
             throw new IOException(key + ": " + volume.id() + " is not a self-contained " + volume.format()
                     + " image; backing files, as in linked clones, and external data files are not supported."
                     + " Copy it with 'qemu-img convert'");
@@ -36,22 +36,6 @@ final class Images {
             return Backing.DEVICE;
         }
         return Files.getFileStore(volume.path()).type().matches("tmpfs|ramfs") ? Backing.MEMORY_FILE : Backing.FILE;
-    }
-
-    private static boolean isSelfContained(Volume volume) throws IOException {
-        byte[] bytes;
-        try (var input = Files.newInputStream(volume.path())) {
-            bytes = Arrays.copyOf(input.readNBytes(HEADER_BYTES), HEADER_BYTES);
-        }
-        var header = ByteBuffer.wrap(bytes);
-        var text = new String(bytes, ISO_8859_1);
-        if (volume.format().equals("vmdk")) {
-            // Without the magic number or a capacity, the file is a list of other files.
-            return text.startsWith("KDMV") && header.getLong(12) != 0 && !text.contains("parentFileNameHint");
-        }
-        boolean backingFile = header.getLong(8) != 0;
-        boolean dataFile = header.getInt(4) >= 3 && (header.getLong(72) & 4) != 0;
-        return text.startsWith("QFI\u00fb") && !backingFile && !dataFile;
     }
 
     /** Writes the initial UEFI variables into a new volume, and returns the file that they come from. */
@@ -70,7 +54,7 @@ final class Images {
                         "-O",
                         VmConfig.format(volume),
                         template.toString(),
-                        volume.path().toAbsolutePath().toString()),
+                        RbdImage.argument(volume.path())),
                 Duration.ofSeconds(60));
         return template;
     }

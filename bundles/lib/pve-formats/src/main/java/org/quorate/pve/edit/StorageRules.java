@@ -42,6 +42,9 @@ public record StorageRules(KeySchema keys, Set<String> secrets, Map<String, Stri
     /** Returns the rules of a type without a declaration. */
     public static StorageRules undeclared(String type) {
         var keys = StorageType.of(type).keys();
+        if (type.equals("rbd")) {
+            return new StorageRules(keys.optional(ValueType.TEXT, "keyring"), Set.of("keyring"), Map.of(), false);
+        }
         return WITH_PASSWORD.contains(type) || StorageType.SCHEMA.keys(type).isEmpty()
                 ? new StorageRules(keys.optional(ValueType.STRING, PASSWORD), Set.of(PASSWORD), Map.of(), false)
                 : new StorageRules(keys, Set.of(), Map.of(), false);

@@ -78,6 +78,18 @@ public final class StorageConfig {
     public List<FormatProblem> problems(SectionSchema types) {
         var problems = new ArrayList<>(types.problems(file));
         for (var section : file.sections()) {
+            for (var key : section.properties().keySet()) {
+                // The other options of a plugin can be free text.
+                boolean known = StorageType.SCHEMA.keys(section.type()).isPresent()
+                        || key.matches("nodes|content|shared|disable|path");
+                if (known && new StorageDefinition(section).hasTrailingComment(key)) {
+                    problems.removeIf(problem -> problem.line() == section.lineOf(key));
+                    problems.add(new FormatProblem(
+                            FILE,
+                            section.lineOf(key),
+                            "a comment cannot follow the value of " + key + "; move it to a line of its own"));
+                }
+            }
             if (!section.name().matches(ID)
                     && InvisibleCharacters.find(section.name()).isEmpty()) {
                 problems.add(new FormatProblem(FILE, section.line(), "the storage ID must be " + ID_RULE));

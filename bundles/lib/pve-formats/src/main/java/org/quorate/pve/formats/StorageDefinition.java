@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** One storage of a {@link StorageConfig}, with the defaults of its type. */
 public record StorageDefinition(Section section) {
+    private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
     private static final Map<String, String> DIRECTORIES = Map.of(
             "images",
             "images",
@@ -37,22 +39,39 @@ public record StorageDefinition(Section section) {
         return StorageType.of(type());
     }
 
+    /** Returns whether a comment follows the value of a key. The format has no such comments, so it is part of the value. */
+    public boolean hasTrailingComment(String key) {
+        return COMMENT.matcher(section.properties().getOrDefault(key, "")).find();
+    }
+
+    /** The words of a comment must not become nodes or content types. */
+    private Section withoutComments() {
+        var values = new TreeMap<>(section.properties());
+        values.replaceAll((_, value) -> COMMENT.split(value, 2)[0].strip());
+        return new Section(section.line(), type(), id(), values, section.keyLines());
+    }
+
+    /** Returns the nodes to which the storage is limited; empty for all nodes. */
+    public List<String> nodes() {
+        return withoutComments().list("nodes");
+    }
+
     /** Returns the content types, sorted. */
     public List<String> content() {
         if (!section.properties().containsKey("content")) {
             return rules().defaultContent();
         }
-        return section.list("content").stream().distinct().sorted().toList();
+        return withoutComments().list("content").stream().distinct().sorted().toList();
     }
 
     /** Returns whether all nodes see the same data. */
     public boolean isShared() {
-        return rules().shared() || section.isSet("shared");
+        return rules().shared() || withoutComments().isSet("shared");
     }
 
     /** Returns whether the storage is enabled on a node. */
     public boolean isOn(String node) {
-        return section.isOn(node);
+        return withoutComments().isOn(node);
     }
 
     /** Returns the directory of a file storage; empty for other types, and if {@code path} is missing or invalid. */
@@ -91,6 +110,7 @@ public record StorageDefinition(Section section) {
         var values = new TreeMap<>(rules().keys().typed(section.properties()));
         values.remove("password");
         values.put("content", String.join(",", content()));
+        values.computeIfPresent("nodes", (_, _) -> String.join(",", nodes()));
         path().ifPresent(path -> values.put("path", path));
         if (isShared()) {
             values.put("shared", 1L);

@@ -21,4 +21,8 @@ final class Failures {
         };
         return new StorageException("cannot " + action + ": " + reason, e);
     }
+
+    static StorageException missing(String volume) {
+        return new StorageException("volume " + volume + " does not exist; check pvesm list");
+    }
 }

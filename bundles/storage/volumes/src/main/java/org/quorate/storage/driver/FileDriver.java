@@ -20,6 +20,7 @@ import org.quorate.storage.ListedVolume;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Volume;
+import org.quorate.support.DurableFiles;
 
 /**
  * Keeps volumes as files, for the types {@code dir}, {@code nfs} and {@code cifs}. Also reads the other file types of Proxmox VE, such as
@@ -45,6 +46,18 @@ public final class FileDriver implements StorageDriver {
     /** Returns the directory of a storage on this node. */
     public Path directory(StorageSettings storage) throws StorageException {
         return StorageDirectory.of(storage, paths).base();
+    }
+
+    /** Returns the directory of a content type on a connected storage, and creates it if necessary. */
+    public Path directory(StorageSettings storage, String content) throws StorageException {
+        var directory = writable(storage)
+                .directory(content)
+                .orElseThrow(() -> new StorageException("'" + content + "' is not a content type"));
+        try {
+            return DurableFiles.createDirectories(directory);
+        } catch (IOException e) {
+            throw Failures.cannot("create " + directory, e);
+        }
     }
 
     @Override
@@ -186,6 +199,36 @@ public final class FileDriver implements StorageDriver {
             }
         } catch (IOException e) {
             throw Failures.cannot("delete " + path, e);
+        }
+    }
+
+    @Override
+    public long resize(StorageSettings storage, String name, long bytes, boolean inUse, StorageLock lock)
+            throws StorageException, InterruptedException {
+        var files = new VolumeFiles(writable(storage));
+        try (var held = lock.acquire()) {
+            var volume = files.find(name).orElseThrow(() -> Failures.missing(name));
+            held.check();
+            new DiskImages(programs).resize(volume, bytes, inUse);
+            return bytes;
+        } catch (IOException e) {
+            throw Failures.cannot("grow " + name, e);
+        }
+    }
+
+    @Override
+    public boolean rename(StorageSettings storage, String name, String newName, StorageLock lock)
+            throws StorageException, InterruptedException {
+        var directory = writable(storage);
+        try (var held = lock.acquire()) {
+            if (Files.exists(directory.path(newName), LinkOption.NOFOLLOW_LINKS)) {
+                throw new StorageException("volume " + newName + " already exists; delete it first");
+            }
+            held.check();
+            DurableFiles.move(directory.path(name), directory.path(newName));
+            return true;
+        } catch (IOException e) {
+            throw Failures.cannot("rename " + name, e);
         }
     }
 

@@ -5,13 +5,11 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
-import org.quorate.storage.driver.StorageTools.Program;
 
 /**
  * A validated request for a disk image or {@code subvol} directory.
@@ -19,14 +17,16 @@ import org.quorate.storage.driver.StorageTools.Program;
  * @param file the file name, if the caller chose one
  */
 record NewImage(long guest, Optional<String> file, String format, long bytes) {
-    private static final Program QEMU_IMG = new Program("qemu-img", "qemu-utils");
-    private static final Duration TIMEOUT = Duration.ofSeconds(50);
     private static final String FORMATS = "raw|qcow2|vmdk|subvol";
     private static final String FORMATS_RULE = "raw, qcow2, vmdk or subvol";
     private static final String FILE = "[A-Za-z0-9_][A-Za-z0-9_.+-]{0,199}\\.(" + FORMATS + ")";
 
     static NewImage of(StorageSettings storage, Allocation request) throws StorageException {
-        var file = request.name().map(name -> name.replaceFirst("^" + request.guest() + "/", ""));
+        var file = request.name()
+                .map(name -> name.replaceFirst("^" + request.guest() + "/", ""))
+                .map(name -> name.equals("vm-" + request.guest() + "-cloudinit")
+                        ? name + "." + request.format().orElse("raw")
+                        : name);
         if (file.isPresent() && !file.get().matches(FILE)) {
             throw new StorageException("'" + request.name().orElseThrow() + "' is not a name for a disk of guest "
                     + request.guest() + "; use a name such as vm-" + request.guest() + "-disk-0.raw");
@@ -80,8 +80,8 @@ record NewImage(long guest, Optional<String> file, String format, long bytes) {
                 }
                 default ->
                     programs.run(
-                            QEMU_IMG,
-                            TIMEOUT,
+                            DiskImages.QEMU_IMG,
+                            DiskImages.TIMEOUT,
                             List.of("create", "-q", "-f", format, path.toString(), Long.toString(bytes)));
             }
             if (Thread.interrupted()) { // the caller has already reported a failure

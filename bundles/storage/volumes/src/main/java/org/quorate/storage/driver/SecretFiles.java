@@ -20,6 +20,28 @@ public final class SecretFiles {
         return "priv/storage/" + storage + ".secrets";
     }
 
+    /** Returns the path of a Ceph keyring, as in Proxmox VE. */
+    public static String keyring(String storage) {
+        return "priv/ceph/" + storage + ".keyring";
+    }
+
+    /** Returns the well-formed keys of a Ceph keyring by user, without {@code client.}. Ceph would quote a malformed key in its errors. */
+    public static Map<String, String> cephKeys(byte[] keyring) {
+        var keys = new TreeMap<String, String>();
+        var section = "";
+        for (var line : lines(keyring)
+                .map(text -> text.replaceAll("[#;].*|[\\s\"]", ""))
+                .toList()) {
+            if (line.startsWith("[")) {
+                section = line;
+            } else if (section.matches("\\[client\\..+]")
+                    && line.matches("key=A[A-Za-z0-9+/]{37}(==|[A-Za-z0-9+/]{21}=)")) {
+                keys.put(section.substring("[client.".length(), section.length() - 1), line.substring("key=".length()));
+            }
+        }
+        return keys;
+    }
+
     /** Returns the lines of a file, without a byte order mark. */
     public static Stream<String> lines(byte[] content) {
         return new String(content, UTF_8).replaceFirst("^\\uFEFF", "").lines();

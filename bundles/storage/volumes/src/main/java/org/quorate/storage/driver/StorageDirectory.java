@@ -57,6 +57,10 @@ record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mount
     }
 
     static boolean mayCreateBase(StorageSettings storage) throws StorageException {
+        if (definition(storage).hasTrailingComment("path")) {
+            throw new StorageException(
+                    "a comment follows its path in storage.cfg; move the comment to a line of its own");
+        }
         return Keys.flag(storage, "create-base-path", Keys.flag(storage, "mkdir", true));
     }
 

@@ -2,14 +2,21 @@ package org.quorate.storage.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.json.JsonException;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.quorate.storage.StorageException;
+import org.quorate.support.ProgramCall;
 import org.quorate.support.ProgramTimeoutException;
 import org.quorate.support.Programs;
 
@@ -18,6 +25,7 @@ public final class StorageTools {
     /** A process that is blocked in the kernel keeps its call running, so that no more are started. */
     private static final Duration KILL_TIMEOUT = Duration.ofDays(365);
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final int MAX_ERROR_CHARS = 1000;
 
     /**
@@ -59,21 +67,11 @@ public final class StorageTools {
     /** Also passes environment variables, and a short text on standard input. */
     String run(Program program, Duration timeout, List<String> arguments, Map<String, String> environment, String input)
             throws StorageException, InterruptedException {
-        var command = new ArrayList<>(List.of(require(program).toString()));
-        command.addAll(arguments);
-        var call = Programs.command(command)
-                .named(program.name())
-                .inheritEnvironment()
-                .environment(environment)
-                .environment(Map.of("LC_ALL", "C"))
-                .input(input.getBytes(UTF_8))
-                .awaitKill(KILL_TIMEOUT);
+        var call = prepare(program, arguments).environment(environment).input(input.getBytes(UTF_8));
         try {
-            var result = (program.copies() ? call.inScope("copy", "system.slice") : call.asWorkload()).run(timeout);
+            var result = call.awaitKill(KILL_TIMEOUT).run(timeout);
             if (result.status() != 0) {
-                var text = result.errors().strip().replaceAll("\\s+", " ");
-                throw new StorageException(program.name() + " failed with exit code " + result.status() + ": "
-                        + text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS)));
+                throw failure(program, result.status(), result.errors());
             }
             return result.output();
         } catch (ProgramTimeoutException e) {
@@ -81,5 +79,60 @@ public final class StorageTools {
         } catch (IOException e) {
             throw Failures.cannot("run " + program.name(), e);
         }
+    }
+
+    /** Returns the parsed output of a program that prints JSON. */
+    JsonValue json(Program program, Duration timeout, List<String> arguments)
+            throws StorageException, InterruptedException {
+        try (var reader = JsonProvider.provider().createReader(new StringReader(run(program, timeout, arguments)))) {
+            return reader.readValue();
+        } catch (JsonException e) {
+            throw new StorageException(program.name() + " printed invalid JSON: " + e.getMessage(), e);
+        }
+    }
+
+    /** Runs a program without a timeout, and passes on its output as it arrives. After an interrupt, the program has exited. */
+    void follow(Program program, List<String> arguments, Consumer<String> output)
+            throws StorageException, InterruptedException {
+        try {
+            var process = prepare(program, arguments).start();
+            try {
+                var errors = new StringBuilder();
+                boolean exited;
+                do {
+                    exited = process.waitFor(POLL_INTERVAL);
+                    output.accept(available(process.getInputStream()));
+                    errors.append(available(process.getErrorStream()));
+                    errors.setLength(Math.min(errors.length(), MAX_ERROR_CHARS));
+                } while (!exited);
+                if (process.exitValue() != 0) {
+                    throw failure(program, process.exitValue(), errors.toString());
+                }
+            } finally {
+                process.destroyForcibly().onExit().join();
+            }
+        } catch (IOException e) {
+            throw Failures.cannot("run " + program.name(), e);
+        }
+    }
+
+    private static String available(InputStream stream) throws IOException {
+        return new String(stream.readNBytes(stream.available()), UTF_8);
+    }
+
+    private ProgramCall prepare(Program program, List<String> arguments) throws StorageException {
+        var command = new ArrayList<>(List.of(require(program).toString()));
+        command.addAll(arguments);
+        var call = Programs.command(command)
+                .named(program.name())
+                .inheritEnvironment()
+                .environment(Map.of("LC_ALL", "C"));
+        return program.copies() ? call.inScope("copy", "system.slice") : call.asWorkload();
+    }
+
+    private static StorageException failure(Program program, int status, String errors) {
+        var text = errors.strip().replaceAll("\\s+", " ");
+        return new StorageException(program.name() + " failed with exit code " + status + ": "
+                + text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS)));
     }
 }

@@ -12,6 +12,8 @@ import org.quorate.storage.driver.StorageTools.Program;
 
 /** Runs LVM's commands on one volume group. Callers pass only validated volume names. */
 record VolumeGroup(String name, StorageTools programs) {
+    static final String NAME = "[A-Za-z0-9_+][A-Za-z0-9_.+-]*";
+
     private static final Program LVM = new Program("lvm", "lvm2");
     private static final Program BLKDISCARD = new Program("blkdiscard", "util-linux", true);
 
@@ -35,9 +37,7 @@ record VolumeGroup(String name, StorageTools programs) {
     }
 
     static VolumeGroup of(StorageSettings storage, StorageTools programs) throws StorageException {
-        return new VolumeGroup(
-                Keys.required(storage, "vgname", "[A-Za-z0-9_+][A-Za-z0-9_.+-]*", "the name of a volume group"),
-                programs);
+        return new VolumeGroup(Keys.required(storage, "vgname", NAME, "the name of a volume group"), programs);
     }
 
     Path device(String volume) {
@@ -54,8 +54,29 @@ record VolumeGroup(String name, StorageTools programs) {
         return new StorageUsage(total, total - free, free);
     }
 
-    List<LogicalVolume> volumes() throws StorageException, InterruptedException {
-        return report("lvs", "lv_name,lv_size,lv_attr,lv_tags,lv_time", "[^;]+;[0-9]{1,18};[^;]+;[^;]*;[0-9]{0,12}")
+    List<String> names() throws StorageException, InterruptedException {
+        return volumes().stream().map(LogicalVolume::name).toList();
+    }
+
+    /** Returns the physical extents of a volume, as {@code DEVICE:FIRST-LAST}. */
+    List<String> extents(String volume) throws StorageException, InterruptedException {
+        var rows = report("lvs", "seg_pe_ranges", "/\\S+:[0-9]+-[0-9]+", select("lv_name", volume));
+        if (rows.isEmpty()) {
+            throw Failures.missing(volume);
+        }
+        return rows.stream().map(List::getFirst).toList();
+    }
+
+    static String select(String column, String value) {
+        return "--select=" + column + "=\"" + value + "\"";
+    }
+
+    List<LogicalVolume> volumes(String... options) throws StorageException, InterruptedException {
+        return report(
+                        "lvs",
+                        "lv_name,lv_size,lv_attr,lv_tags,lv_time",
+                        "[^;]+;[0-9]{1,18};[^;]+;[^;]*;[0-9]{0,12}",
+                        options)
                 .stream()
                 .map(row -> new LogicalVolume(
                         row.get(0),
@@ -66,9 +87,9 @@ record VolumeGroup(String name, StorageTools programs) {
                 .toList();
     }
 
-    private List<List<String>> report(String command, String columns, String rowPattern)
+    List<List<String>> report(String command, String columns, String rowPattern, String... options)
             throws StorageException, InterruptedException {
-        var output = lvm(
+        var arguments = new ArrayList<>(List.of(
                 command,
                 "--noheadings",
                 "--nosuffix",
@@ -76,7 +97,9 @@ record VolumeGroup(String name, StorageTools programs) {
                 "--separator=;",
                 "--config=report/time_format=\"%s\"",
                 "--options=" + columns,
-                name);
+                name));
+        arguments.addAll(List.of(options));
+        var output = programs.run(LVM, TIMEOUT, arguments);
         var rows = new ArrayList<List<String>>();
         for (var line : output.lines()
                 .map(String::strip)
@@ -98,11 +121,43 @@ record VolumeGroup(String name, StorageTools programs) {
                 "--setautoactivation=n",
                 "--zero=n",
                 "--wipesignatures=n",
-                "--size=" + Math.ceilDiv(bytes, SECTOR_BYTES) + "s",
+                "--size=" + sectors(bytes),
                 "--name=" + volume));
         tags.forEach(tag -> arguments.add("--addtag=" + tag));
         arguments.add(name);
         programs.run(LVM, TIMEOUT, arguments);
+    }
+
+    void createThin(String pool, String volume, long bytes, String tag) throws StorageException, InterruptedException {
+        lvm(
+                "lvcreate",
+                "--activate=n",
+                "--setautoactivation=n",
+                "--thinpool=" + pool,
+                "--virtualsize=" + sectors(bytes),
+                "--name=" + volume,
+                "--addtag=" + tag,
+                name);
+    }
+
+    /** Grows a volume, using only the given physical extents if there are any. */
+    void extend(String volume, long bytes, List<String> extents) throws StorageException, InterruptedException {
+        var arguments = new ArrayList<>(List.of("lvextend", "--size=" + sectors(bytes), name + "/" + volume));
+        arguments.addAll(extents);
+        programs.run(LVM, TIMEOUT, arguments);
+    }
+
+    private static String sectors(long bytes) {
+        return Math.ceilDiv(bytes, SECTOR_BYTES) + "s";
+    }
+
+    void rename(String volume, String newName) throws StorageException, InterruptedException {
+        lvm("lvrename", name, volume, newName);
+    }
+
+    /** Also activates a template or a clone that Proxmox VE has marked to be skipped. */
+    void activateThin(String volume) throws StorageException, InterruptedException {
+        lvm("lvchange", "--activate=y", "--ignoreactivationskip", name + "/" + volume);
     }
 
     void change(String volume, String option) throws StorageException, InterruptedException {
@@ -129,6 +184,11 @@ record VolumeGroup(String name, StorageTools programs) {
 
     void remove(String volume) throws StorageException, InterruptedException {
         lvm("lvremove", "--yes", name + "/" + volume);
+    }
+
+    /** Removes a volume, and leaves the content of its extents unchanged. */
+    void release(String volume) throws StorageException, InterruptedException {
+        lvm("lvremove", "--yes", name + "/" + volume, "--config=devices/issue_discards=0");
     }
 
     private String lvm(String... arguments) throws StorageException, InterruptedException {

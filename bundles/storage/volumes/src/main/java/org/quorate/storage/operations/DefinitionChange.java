@@ -5,6 +5,7 @@ import java.util.TreeMap;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.edit.DigestParameter;
 import org.quorate.pve.edit.StorageRules;
+import org.quorate.pve.formats.TextEncoding;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.storage.driver.SecretFiles;
 
@@ -36,6 +37,10 @@ record DefinitionChange(String id, String type, StorageRules rules, Map<String, 
             var line = (type.equals("cifs") ? "password=" : "") + password + "\n"; // mount.cifs reads the file
             store(files, SecretFiles.password(id), password.isEmpty() ? "" : line);
         }
+        var keyring = secrets.get(KeyringParameter.NAME);
+        if (keyring != null && !rules.declared()) {
+            store(files, SecretFiles.keyring(id), keyring.isEmpty() ? "" : TextEncoding.decode(keyring) + "\n");
+        }
         var path = SecretFiles.options(id);
         if (rules.declared()) {
             try {
@@ -56,6 +61,7 @@ record DefinitionChange(String id, String type, StorageRules rules, Map<String, 
     static void removeSecrets(ConfigFiles files, String id) throws InterruptedException {
         store(files, SecretFiles.password(id), "");
         store(files, SecretFiles.options(id), "");
+        store(files, SecretFiles.keyring(id), "");
     }
 
     private static void store(ConfigFiles files, String path, String text) throws InterruptedException {

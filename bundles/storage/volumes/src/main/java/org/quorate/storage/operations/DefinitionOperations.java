@@ -104,7 +104,7 @@ public final class DefinitionOperations implements OperationProvider {
             OpenParameters given) {
 
         /** Returns the keys and the password, and refuses secrets that the type cannot store. */
-        Map<String, String> all(String type, StorageRules rules) {
+        Map<String, String> all(String type, StorageRules rules, OperationContext context) {
             for (var key : KEY_MATERIAL) {
                 if (given.values().containsKey(key) && !rules.secrets().contains(key)) {
                     throw OperationException.invalid(
@@ -114,7 +114,11 @@ public final class DefinitionOperations implements OperationProvider {
             if (password.isPresent() && !rules.secrets().contains(PASSWORD)) {
                 throw OperationException.invalid(PASSWORD, "is not supported for storage type " + type);
             }
-            return withPassword(given.values());
+            var all = withPassword(given.values());
+            if (!rules.declared()) {
+                all.computeIfPresent(KeyringParameter.NAME, (_, value) -> KeyringParameter.text(value, context));
+            }
+            return all;
         }
 
         /** Adds the password as it was given. Validation strips the spaces around a value. */
@@ -173,7 +177,8 @@ public final class DefinitionOperations implements OperationProvider {
         return definition(config, id.in(config));
     }
 
-    @Operation("Define a storage.\nEvery key of its type in storage.cfg is an option.")
+    @Operation(
+            "Define a storage.\nEvery key of its type in storage.cfg is an option. For rbd, keyring is a file in a command, and its text in a request.")
     @Route("POST /storage")
     @Command(value = "storage add {type} {storage}", view = "silent", prompted = "password")
     @Command(value = "pvesm add {type} {storage}", view = "silent")
@@ -197,10 +202,11 @@ public final class DefinitionOperations implements OperationProvider {
                 id,
                 type,
                 rules,
-                parameters.withPassword(SchemaParameters.forCreate(rules.keys(), parameters.all(type, rules))));
+                parameters.withPassword(
+                        SchemaParameters.forCreate(rules.keys(), parameters.all(type, rules, context))));
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, DigestParameter.ANY, file -> {
             if (new StorageConfig(file).find(id).isPresent()) {
-                throw OperationException.invalid("storage", "storage '" + id + "' already exists");
+                throw OperationException.invalid("storage", "storage '" + id + "' already exists (ID already defined)");
             }
             return file.with(type + ":" + id, change.ofSection(Map.of()));
         });
@@ -230,7 +236,7 @@ public final class DefinitionOperations implements OperationProvider {
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, update.digest(), file -> {
             var config = new StorageConfig(file);
             var storage = id.in(config);
-            var change = validate(storage, parameters, update);
+            var change = validate(storage, parameters, update, context);
             applied.set(change);
             return config.with(storage, change.ofSection(storage.section().properties()));
         });
@@ -240,13 +246,15 @@ public final class DefinitionOperations implements OperationProvider {
         return new Changed(id.text(), change.type());
     }
 
-    private DefinitionChange validate(StorageDefinition storage, StorageKeys parameters, UpdateParameters update) {
+    private DefinitionChange validate(
+            StorageDefinition storage, StorageKeys parameters, UpdateParameters update, OperationContext context) {
         var rules = rules(storage.type());
         var keys = rules.withOptionalSecrets();
         for (var key : storage.section().properties().keySet()) {
             keys = keys.type(key).isPresent() ? keys : keys.optional(ValueType.STRING, key);
         }
-        var values = SchemaParameters.forUpdate(keys, storage.section(), parameters.all(storage.type(), rules), update);
+        var values = SchemaParameters.forUpdate(
+                keys, storage.section(), parameters.all(storage.type(), rules, context), update);
         // Without the declaration, a secret could not be told from another key.
         boolean lacksPlugin = !rules.declared() && files.read(SecretFiles.options(storage.id())).length > 0;
         values.forEach((key, value) -> {

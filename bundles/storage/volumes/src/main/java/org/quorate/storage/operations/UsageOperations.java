@@ -22,6 +22,7 @@ import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Subpaths;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.storage.StorageException;
@@ -67,6 +68,7 @@ public final class UsageOperations implements OperationProvider {
     @Route(value = "GET /nodes/{node}/storage", view = "replies")
     @Command(value = "storage|pvesm status", view = "table")
     @Allowed(Allowed.USERS)
+    @Unsupported("format=0")
     public List<StorageStatus> list(OperationContext context, StorageFilter filter)
             throws StorageException, InterruptedException {
         var config = config();

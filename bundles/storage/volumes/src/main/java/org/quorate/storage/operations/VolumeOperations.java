@@ -27,6 +27,7 @@ import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.operation.Vmid;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -99,9 +100,20 @@ public final class VolumeOperations implements OperationProvider {
         storage.usableBy(caller, config());
         var containers = new HashMap<Long, Boolean>();
         return storages.content(storage.text()).stream()
+                .filter(listed -> isVisible(caller, storage, listed.volume()))
                 .map(listed -> describe(listed, containers))
                 .filter(volume -> filter.accepts(volume.content, volume.vmid))
                 .toList();
+    }
+
+    /** A disk or backup needs a privilege on its guest, or on all guests if its name shows none. */
+    private static boolean isVisible(Caller caller, StorageId storage, Volume volume) {
+        var guest = owner(volume).map(vmid -> "/vms/" + vmid).orElse("/vms");
+        return !volume.content().matches("images|rootdir|backup")
+                || caller.isRoot()
+                || caller.may("Datastore.Allocate", "/storage/" + storage.text())
+                || caller.may("VM.Audit", guest)
+                || caller.may(volume.content().equals("backup") ? "VM.Backup" : "VM.Config.Disk", guest);
     }
 
     /** The disk of a container has the content type {@code rootdir}. */
@@ -194,6 +206,7 @@ public final class VolumeOperations implements OperationProvider {
     @Operation("Delete a volume that no guest uses, and return the UPID of the task.")
     @Route("DELETE /nodes/{node}/storage/{storage}/content/{volume...}")
     @Allowed(Allowed.USERS)
+    @Unsupported("delay")
     public String freeAsTask(
             Caller caller,
             @Field("storage ID") StorageId storage,

@@ -13,6 +13,8 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.driver.FileDriver;
 import org.quorate.storage.driver.LvmDriver;
+import org.quorate.storage.driver.LvmThinDriver;
+import org.quorate.storage.driver.RbdDriver;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.storage.service.StorageCalls.Limits;
 
@@ -33,16 +35,22 @@ final class Drivers {
     private record Plugin(String type, StorageDriver driver) {}
 
     private final FileDriver files;
-    private final LvmDriver lvm;
+    private final RbdDriver rbd;
+    private final Map<String, StorageDriver> block;
     private final StorageCalls calls = new StorageCalls();
     private final List<Plugin> plugins = new ArrayList<>();
     private final Map<String, Failure> connectFailures = new ConcurrentHashMap<>();
 
     private record Failure(StorageSettings storage, String message) {}
 
-    Drivers(FileDriver files, LvmDriver lvm) {
+    Drivers(FileDriver files, LvmDriver lvm, LvmThinDriver thin, RbdDriver rbd) {
         this.files = files;
-        this.lvm = lvm;
+        this.rbd = rbd;
+        block = Map.of("lvm", lvm, "lvmthin", thin, "rbd", rbd);
+    }
+
+    RbdDriver rbd() {
+        return rbd;
     }
 
     synchronized void add(String type, StorageDriver driver) {
@@ -54,17 +62,13 @@ final class Drivers {
         plugins.removeIf(plugin -> plugin.driver() == driver);
     }
 
+    /** A plugin comes first, because plugins provided lvmthin and rbd before those were built in. */
     synchronized Optional<StorageDriver> of(String type) {
-        if (FileDriver.TYPES.contains(type)) {
-            return Optional.of(files);
-        }
-        if (type.equals("lvm")) {
-            return Optional.of(lvm);
-        }
         return plugins.stream()
                 .filter(plugin -> plugin.type().equals(type))
                 .map(Plugin::driver)
                 .findFirst()
+                .or(() -> Optional.ofNullable(block.get(type)))
                 .or(() -> StorageType.of(type).files() ? Optional.of(files) : Optional.empty());
     }
 
@@ -131,7 +135,10 @@ final class Drivers {
             }
             return operation.apply(driver);
         };
-        return driver instanceof FileDriver || driver instanceof LvmDriver
+        return driver instanceof FileDriver
+                        || driver instanceof LvmDriver
+                        || driver instanceof LvmThinDriver
+                        || driver instanceof RbdDriver
                 ? calls.builtIn(limits, call)
                 : calls.plugin(driver, name, limits, call);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -23,6 +24,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageDriver;
@@ -33,13 +35,18 @@ import org.quorate.storage.StorageStatus;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
+import org.quorate.storage.driver.CephClients;
+import org.quorate.storage.driver.DiskImages;
 import org.quorate.storage.driver.FileDriver;
 import org.quorate.storage.driver.HostPaths;
 import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.LvmDriver;
+import org.quorate.storage.driver.LvmThinDriver;
 import org.quorate.storage.driver.Mounts;
+import org.quorate.storage.driver.RbdDriver;
 import org.quorate.storage.driver.SecretFiles;
 import org.quorate.storage.driver.StorageTools;
+import org.quorate.storage.driver.VolumeCopy;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.tree.ClusterTree;
 
@@ -53,6 +60,8 @@ public final class NodeStorage implements Volumes, Storages {
     private static final System.Logger LOG = System.getLogger(NodeStorage.class.getName());
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(20);
+    private static final int SECTOR_BYTES = 512;
+    private static final long MAX_BYTES = 1L << 60;
     private static final long MIN_GUEST = 100;
     private static final long MAX_GUEST = 999_999_999;
     private static final Set<String> DISKS = Set.of("images", "rootdir");
@@ -78,12 +87,20 @@ public final class NodeStorage implements Volumes, Storages {
     private final StorageLocks locks;
     private final StatusProbes probes;
     private final Mounts mounts;
+    private final StorageTools programs;
+    private final CephClients ceph;
 
     /** Creates the service without accessing any storage. */
     @Activate
     public NodeStorage(
             @Reference ClusterTree tree, @Reference NodeIdentity self, @Reference NodeHome home, Config config) {
-        this(tree, self.name(), paths(home.root().toAbsolutePath(), config), StorageTools.installed(), Mounts.SYSTEM);
+        this(
+                tree,
+                self.name(),
+                paths(home.root().toAbsolutePath(), config),
+                home.run().toAbsolutePath(),
+                StorageTools.installed(),
+                Mounts.SYSTEM);
     }
 
     private static LocalPaths paths(Path home, Config config) {
@@ -93,13 +110,17 @@ public final class NodeStorage implements Volumes, Storages {
                 : new LocalPaths(root, home.resolve(config.local_path()));
     }
 
-    NodeStorage(ClusterTree tree, String node, LocalPaths paths, StorageTools programs, Mounts mounts) {
+    NodeStorage(ClusterTree tree, String node, LocalPaths paths, Path run, StorageTools programs, Mounts mounts) {
         var files = new Definitions(tree, node);
         definitions = files;
         this.mounts = mounts;
+        this.programs = programs;
+        ceph = new CephClients(run.resolve("ceph"), files::read);
         drivers = new Drivers(
                 new FileDriver(paths, programs, mounts, id -> new String(files.read(SecretFiles.password(id)), UTF_8)),
-                new LvmDriver(programs, node));
+                new LvmDriver(programs, node),
+                new LvmThinDriver(programs),
+                new RbdDriver(programs, ceph));
         locks = new StorageLocks(tree);
         probes = new StatusProbes(drivers);
     }
@@ -125,9 +146,10 @@ public final class NodeStorage implements Volumes, Storages {
     @Override
     public List<StorageStatus> status(Predicate<String> selected, boolean mount)
             throws StorageException, InterruptedException {
-        var storages = definitions.config().storages().stream()
-                .filter(storage -> selected.test(storage.id()))
-                .toList();
+        var all = definitions.config().storages();
+        ceph.retain(all.stream().map(StorageDefinition::id).toList());
+        var storages =
+                all.stream().filter(storage -> selected.test(storage.id())).toList();
         return probes.measure(storages, definitions, mount, mount ? MOUNT_TIMEOUT : STATUS_TIMEOUT);
     }
 
@@ -238,11 +260,14 @@ public final class NodeStorage implements Volumes, Storages {
             return;
         }
         var id = parse(volume);
-        // A storage may have been disabled or removed while a guest used it. Files need no release, and so no mount.
+        // A storage may have been disabled or removed while a guest used it. Files and Ceph images need no release, and
+        // so no server.
         var storage = definitions
                 .config()
                 .find(id.storage())
-                .filter(definition -> !(drivers.of(definition.type()).orElse(null) instanceof FileDriver));
+                .filter(definition -> drivers.of(definition.type())
+                        .filter(driver -> driver instanceof FileDriver || driver instanceof RbdDriver)
+                        .isEmpty());
         if (storage.isPresent()) {
             var settings = definitions.settings(storage.get());
             explained(
@@ -254,6 +279,82 @@ public final class NodeStorage implements Volumes, Storages {
                         return true;
                     }));
         }
+    }
+
+    @Override
+    public Volume inspect(String volume) throws StorageException, InterruptedException {
+        var found = require(volume);
+        return explained(
+                "cannot use the image " + volume,
+                () -> drivers.onPath(volume, () -> new DiskImages(programs).inspect(found)));
+    }
+
+    @Override
+    public void copy(Volume source, Volume target, long bytesPerSecond, Consumer<String> log)
+            throws StorageException, InterruptedException {
+        explained("cannot copy " + source.id() + " to " + target.id(), () -> {
+            new VolumeCopy(programs, source, target, log).run(bytesPerSecond);
+            return true;
+        });
+    }
+
+    @Override
+    public Volume resize(String volume, long bytes, boolean inUse) throws StorageException, InterruptedException {
+        var id = parse(volume);
+        var storage = definitions.enabled(id.storage());
+        var found = require(volume);
+        return explained("cannot resize volume " + volume, () -> {
+            if (!DISKS.contains(found.content()) || bytes > MAX_BYTES) {
+                throw new StorageException("only the disk of a guest can grow, and to at most 1 EiB");
+            }
+            if (bytes <= found.bytes() || found.format().equals("subvol")) {
+                return found;
+            }
+            long rounded = Math.ceilDiv(bytes, SECTOR_BYTES) * SECTOR_BYTES;
+            long size = drivers.change(
+                    storage,
+                    "resize",
+                    rounded - found.bytes(),
+                    driver -> driver.resize(storage, id.name(), rounded, inUse, locks.of(storage)));
+            return new Volume(
+                    found.id(), found.path(), found.format(), found.content(), size, found.owner(), found.shared());
+        });
+    }
+
+    @Override
+    public Volume makeTemplate(String volume) throws StorageException, InterruptedException {
+        var id = parse(volume);
+        var storage = definitions.enabled(id.storage());
+        var base = new VolumeId(id.storage(), id.name().replaceFirst("(^|/)(?:vm|subvol)-(?=[^/]+$)", "$1base-"));
+        if (base.equals(id) || id.owner().isEmpty()) {
+            return require(volume);
+        }
+        var found = find(volume);
+        if (found.isEmpty()) {
+            return find(base.toString()).orElseThrow(() -> missing(volume));
+        }
+        guard(found.get()).requireDisposable();
+        boolean renamed = explained(
+                "cannot rename volume " + volume,
+                () -> drivers.change(
+                        storage,
+                        "rename",
+                        1,
+                        driver -> driver.rename(storage, id.name(), base.name(), locks.of(storage))));
+        return renamed ? require(base.toString()) : found.get();
+    }
+
+    @Override
+    public Path directory(String id, String content) throws StorageException, InterruptedException {
+        var storage = definitions.enabled(id);
+        return explained("cannot write to storage '" + id + "'", () -> {
+            if (!(drivers.of(storage.type()).orElse(null) instanceof FileDriver files)) {
+                throw new StorageException("the type " + storage.type()
+                        + " does not take files; choose a storage of type dir, nfs or cifs");
+            }
+            requireContent(storage, content);
+            return drivers.query(storage, "directory", _ -> files.directory(storage, content));
+        });
     }
 
     @Override
@@ -309,9 +410,12 @@ public final class NodeStorage implements Volumes, Storages {
     }
 
     private Volume require(String volume) throws StorageException, InterruptedException {
-        return find(volume)
-                .orElseThrow(() -> new StorageException(
-                        "volume " + volume + " does not exist on " + definitions.node() + "; check its name"));
+        return find(volume).orElseThrow(() -> missing(volume));
+    }
+
+    private StorageException missing(String volume) {
+        return new StorageException(
+                "volume " + volume + " does not exist on " + definitions.node() + "; check its name");
     }
 
     /** The name of a disk does not show whether a virtual machine or a container uses it, so either content type allows it. */

@@ -17,8 +17,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
@@ -52,6 +54,9 @@ public final class StorageMonitor implements HealthCheck {
 
     /** The last value that this component published, by {@code NODE/STORAGE}. */
     private final Map<String, String> published = new HashMap<>();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL)
+    volatile @Nullable NodeDirectory nodes;
 
     private Set<String> failedBefore = Set.of();
     private volatile List<Finding> findings = List.of();
@@ -100,6 +105,7 @@ public final class StorageMonitor implements HealthCheck {
     /** Reports a problem from its second poll, because one slow response is not an outage. */
     private List<Finding> assess(List<StorageStatus> statuses) throws StorageException {
         var found = new ArrayList<>(UnsupportedKeys.find(definitions.config(), node));
+        found.addAll(unknownNodes());
         var failed = new HashSet<String>();
         for (var storage : statuses) {
             if (storage.problem().isPresent()) {
@@ -120,6 +126,20 @@ public final class StorageMonitor implements HealthCheck {
         }
         failedBefore = failed;
         return List.copyOf(found);
+    }
+
+    /** A file check cannot report these, because it does not run again when a node joins or leaves. */
+    private List<Finding> unknownNodes() throws StorageException {
+        var cluster = nodes;
+        return definitions.config().storages().stream()
+                .flatMap(storage -> storage.nodes().stream()
+                        .filter(name -> cluster != null && cluster.find(name).isEmpty())
+                        .map(name -> Finding.ofCluster(
+                                Severity.WARNING,
+                                StorageConfig.FILE + ":" + storage.section().lineOf("nodes") + ": storage '"
+                                        + storage.id() + "' names the node '" + name + "', which is not in the cluster",
+                                "unless the node will join, correct it with 'pvesm set " + storage.id() + " --nodes'")))
+                .toList();
     }
 
     private static boolean isNearlyFull(StorageUsage usage) {

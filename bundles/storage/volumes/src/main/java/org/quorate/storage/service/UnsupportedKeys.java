@@ -17,6 +17,7 @@ final class UnsupportedKeys {
     private static final Map<String, String> CONSEQUENCES = Map.of(
             "base", "the base volume is not activated, so the volume group must already be visible",
             "bwlimit", "transfers are limited only by the bwlimit of datacenter.cfg or of the request",
+            "krbd", "the built-in driver maps no kernel devices, and QEMU connects to Ceph itself",
             "preallocation", "new images are sparse",
             "saferemove-stepsize", UNTHROTTLED,
             "saferemove_throughput", UNTHROTTLED,
@@ -30,7 +31,7 @@ final class UnsupportedKeys {
         for (var storage : config.storages()) {
             if (!storage.isOn(node)
                     || !(FileDriver.TYPES.contains(storage.type())
-                            || storage.type().equals("lvm"))) {
+                            || storage.type().matches("lvm|lvmthin|rbd"))) {
                 continue;
             }
             new TreeMap<>(storage.section().properties()).forEach((key, value) -> {

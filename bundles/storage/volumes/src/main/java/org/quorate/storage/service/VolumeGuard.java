@@ -15,6 +15,7 @@ import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
+import org.quorate.support.RbdImage;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -75,7 +76,12 @@ final class VolumeGuard {
 
     private void requireClosed() throws StorageException, InterruptedException {
         drivers.onPath(volume.path().toString(), () -> {
-            OpenFiles.requireClosed(volume);
+            var image = RbdImage.of(volume.path());
+            if (image.isPresent()) {
+                drivers.rbd().requireClosed(volume.id(), image.get());
+            } else {
+                OpenFiles.requireClosed(volume);
+            }
             return true;
         });
     }
@@ -146,11 +152,25 @@ final class VolumeGuard {
             return resolvesHere(name, sameName);
         }
         var own = VolumeId.parse(volume.id()).flatMap(id -> storages.find(id.storage()));
-        if (!storage.get().isOn(definitions.node())) {
-            var path = storage.get().path();
-            return sameName && path.isPresent() && path.equals(own.flatMap(StorageDefinition::path));
+        if (!storage.get().isOn(definitions.node())
+                || drivers.of(storage.get().type()).isEmpty()) {
+            var place = place(storage.get());
+            return sameName && place.isPresent() && place.equals(own.flatMap(VolumeGuard::place));
         }
         return (always || sameName || storage.equals(own)) && resolvesHere(name, sameName);
+    }
+
+    /** Returns where the volumes of a storage are, as far as its keys show. */
+    private static Optional<String> place(StorageDefinition storage) {
+        var keys = storage.section().properties();
+        if (storage.type().equals("rbd")) {
+            return Optional.of(String.join(
+                    "/",
+                    keys.getOrDefault("monhost", ""),
+                    keys.getOrDefault("pool", "rbd"),
+                    keys.getOrDefault("namespace", "")));
+        }
+        return storage.path().or(() -> Optional.ofNullable(keys.getOrDefault("path", keys.get("vgname"))));
     }
 
     /** A name that cannot be resolved prevents the deletion only if it is likely to be an alias. */
@@ -171,7 +191,12 @@ final class VolumeGuard {
         return known;
     }
 
-    private boolean contains(Path other) {
+    private boolean contains(Path other) throws StorageException, InterruptedException {
+        var image = RbdImage.of(volume.path());
+        var otherImage = RbdImage.of(other);
+        if (image.isPresent() && otherImage.isPresent()) {
+            return drivers.rbd().isSame(image.get(), otherImage.get());
+        }
         try {
             return other.normalize().equals(volume.path().normalize())
                     || Files.isSameFile(other, volume.path())

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.access.RootCaller;
 import org.quorate.operations.DirectCalls;
 import org.quorate.spi.operation.OperationException;
@@ -173,9 +176,47 @@ class DefinitionOperationsTest {
                 .hasMessageContaining("bwlimit: must be one line");
         assertThatThrownBy(() -> calls.command("pvesm", "set", "local")).hasMessageContaining("no change is given");
         assertThatThrownBy(() -> calls.command("pvesm", "add", "dir", "far", "--path=/a"))
-                .hasMessageContaining("already exists");
+                .hasMessageContainingAll("already exists", "already defined");
         assertThatThrownBy(() -> calls.command("pvesm", "add", "dir", "near", "--disable"))
                 .hasMessageContaining("path: is required");
         assertThat(files).isEqualTo(Map.of("storage.cfg", FOREIGN));
+    }
+
+    @Test
+    void aKeyringIsAFileInACommandAndTextInARequest(@TempDir Path directory) throws Exception {
+        var keyring = "[client.admin]\n\tkey = AQ" + "+".repeat(36) + "==\n";
+        var file = Files.writeString(directory.resolve("keyring"), "\uFEFF" + keyring.replace("\n", "\r\n"));
+        calls.command("pvesm", "add", "rbd", "ceph", "--monhost", "a b", "--keyring", file.toString());
+        assertThat(files).containsEntry("priv/ceph/ceph.keyring", keyring);
+        assertThat(files.get("storage.cfg") + request("GET /storage/ceph")).doesNotContain("key");
+        assertThatThrownBy(() -> request("PUT /storage/ceph", "keyring=" + file))
+                .isInstanceOfSatisfying(
+                        OperationException.class,
+                        e -> assertThat(e.errors().get("keyring")).contains("no valid key"));
+        assertThatThrownBy(() -> calls.command("pvesm", "set", "ceph", "--keyring", keyring))
+                .hasMessageContaining("absolute path")
+                .hasMessageNotContaining("AQ");
+        request("PUT /storage/ceph", "delete=keyring");
+        assertThat(files).containsOnlyKeys("storage.cfg");
+        request("PUT /storage/ceph", "keyring=" + keyring);
+        assertThat(files).containsEntry("priv/ceph/ceph.keyring", keyring);
+        calls.command("pvesm", "remove", "ceph");
+        assertThat(files).containsOnlyKeys("storage.cfg");
+    }
+
+    @Test
+    void aDirectoryTakesTheDefaultsOfProxmox() throws InterruptedException {
+        request(
+                "POST /storage",
+                "storage=new",
+                "type=dir",
+                "path=/a",
+                "create-base-path=yes",
+                "create-subdirs=yes",
+                "is_mountpoint=no",
+                "mkdir=yes",
+                "preallocation=metadata",
+                "snapshot-as-volume-chain=0");
+        assertThat(files.get("storage.cfg")).contains("dir: new", "mkdir 1");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.storage.service.Site.allocate;
+import static org.quorate.storage.service.Site.run;
 import static org.quorate.storage.service.Site.status;
 
 import java.io.IOException;
@@ -17,11 +18,14 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Volume;
 
 class LvmStorageTest {
     private static final String CONFIG = "lvm: san\n\tvgname quoratetest\n\tshared 1\n";
+    private static final String THIN = "\nlvmthin: thin\n\tvgname quoratetest\n\tthinpool data\n";
     private static final String DISK = "quoratetest/vm-100-disk-0";
 
     /** Keeps the rows of lvs in a file, and refuses a change of metadata without the cluster lock. */
@@ -140,17 +144,57 @@ class LvmStorageTest {
                     .contains(new StorageUsage(16 << 20, 4 << 20, 12 << 20));
             assertThatThrownBy(() -> node.allocate("san", 100, Optional.empty(), Optional.empty(), 1 << 30))
                     .hasMessageContaining("insufficient free space");
-            node.free(disk.id());
+            var neighbor = allocate(node, "san", "vm-100-cloudinit", "");
+            assertThat(node.resize(disk.id(), 5 << 20, true).bytes()).isEqualTo(8 << 20);
+            assertThat(String.join("\n", changes()))
+                    .containsSubsequence(
+                            "blkdiscard --zeroout --force /dev/quoratetest/vm-100-resize-",
+                            "lvextend",
+                            device + ":2-2");
+            assertThatThrownBy(() -> node.resize(disk.id(), 1 << 30, false))
+                    .hasMessageContaining("insufficient free space");
+            assertThat(node.makeTemplate(disk.id()).id()).isEqualTo("san:base-100-disk-0");
+            node.free("san:base-100-disk-0");
+            node.free(neighbor.id());
             assertThat(node.list("san")).isEmpty();
         } finally {
             run("/sbin/losetup", "--detach", device);
         }
     }
 
-    private static String run(String... command) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+    /** LVM cannot create a thin pool without the kernel's driver, so {@code ThinPoolTest} runs the real commands. */
+    @Test
+    void aThinVolumeIsNotZeroedAndItsPoolIsActivatedOnFirstUse() throws Exception {
+        site.configure(THIN);
+        site.program("lvm", """
+                touch rows percent
+                case "$*" in
+                *data_percent*) echo "4096;twi-a-tz--;$(cat percent)";;
+                lvchange*/data) echo 25.00 >percent;;
+                lvs*) cat rows;;
+                lvcreate*) echo "${6#--name=};4194304;Vwi---tz--;;5" >rows;;
+                lvremove*) rm rows;;
+                esac""");
+        assertThat(status(node, "thin").usage()).isEmpty();
+        var disk = node.activate(allocate(node, "thin", "", "").id());
+        assertThat(status(node, "thin").usage()).contains(new StorageUsage(4096, 1024, 3072));
+        node.free(disk.id());
+        assertThat(changes())
+                .hasSize(5)
+                .endsWith(
+                        "lvm lvchange --activate=y --ignoreactivationskip " + DISK,
+                        "lvm lvchange --activate=n " + DISK,
+                        "lvm lvremove --yes " + DISK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"twi-aotzD-;100.00, is full", "twi-aotzM-;5.00, metadata", "twi-aot---;5.00, lvchange --zero y"})
+    void anUnsafeThinPoolTakesNoVolumes(String state, String message) throws Exception {
+        site.configure(THIN);
+        site.program("lvm", "echo '4194304;" + state + "'");
+        assertThatThrownBy(() -> allocate(node, "thin", "", "")).hasMessageContaining(message);
+        site.configure(THIN + "\tshared 1\n");
+        assertThatThrownBy(() -> node.list("thin")).hasMessageContaining("cannot share a thin pool");
+        assertThat(changes()).isEmpty();
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.storage.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -61,6 +64,7 @@ final class Site {
                 tree,
                 name,
                 LocalPaths.below(directory.resolve(name)),
+                directory.resolve(name + "-run"),
                 new StorageTools(path),
                 new Mounts(new MountTable(directory.resolve("mounts")), directory.resolve("fstab")));
     }
@@ -112,5 +116,12 @@ final class Site {
 
     static StorageStatus status(Storages node, String storage) throws StorageException, InterruptedException {
         return node.status(storage::equals, false).getFirst();
+    }
+
+    static String run(String... command) throws IOException, InterruptedException {
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.health.Finding;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.status.ClusterStatus;
 import org.quorate.storage.StorageStatus;
 import org.quorate.storage.StorageUsage;
@@ -115,5 +116,13 @@ class StorageMonitorTest {
         assertThat(monitor.check()).extracting(Finding::message).containsExactly("storage 'nas' is at least 90% full");
         poll(new StorageUsage(105, 89, 11), null);
         assertThat(monitor.check()).isEmpty();
+    }
+
+    @Test
+    void anUnknownNodeIsReportedWithItsLine() {
+        config = "dir: loc\n\tpath /a\n\tnodes n9 # typo\n";
+        monitor.nodes = Site.fake(NodeDirectory.class, (_, _) -> Optional.empty());
+        monitor.poll();
+        assertThat(monitor.check()).singleElement().asString().contains("storage.cfg:3", "node 'n9'");
     }
 }

@@ -95,4 +95,14 @@ class VolumeGuardTest {
         }
         assertThat(disk.path()).exists();
     }
+
+    @Test
+    void aStorageOfUnknownTypeCountsOnlyIfItHasTheSamePath() throws Exception {
+        site.configure("dir: one\n\tpath /a\n\nvendor: same\n\tpath /a\n\nvendor: far\n\tpool a\n");
+        site.files.put(OWNER, "ide0: same:100/vm-100-disk-0.raw");
+        assertThatThrownBy(() -> node.free(disk.id())).hasMessageContaining("used by guest 100");
+        site.files.put(OWNER, "ide0: far:100/vm-100-disk-0.raw");
+        node.free(disk.id());
+        assertThat(disk.path()).doesNotExist();
+    }
 }

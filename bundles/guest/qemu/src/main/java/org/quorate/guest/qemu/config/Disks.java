@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.guest.qemu.config.Arguments.Slot;
 import org.quorate.guest.qemu.config.Host.Backing;
+import org.quorate.support.RbdImage;
 
 /** Adds the drives, their controllers and the firmware's flash. Block nodes are JSON with explicit drivers, so QEMU probes nothing. */
 final class Disks {
@@ -137,11 +138,15 @@ final class Disks {
                 .add("no-flush", mode.equals("unsafe"))
                 .build();
         var discard = access.discard() ? "unmap" : "ignore";
-        var file = node(backing == Backing.DEVICE ? "host_device" : "file", "file-" + key)
-                .add("filename", volume.path().toAbsolutePath().toString())
-                .add("cache", cache)
-                .add("discard", discard);
-        access.aio().ifPresent(aio -> file.add("aio", aio));
+        var file = node(backing == Backing.DEVICE ? "host_device" : "file", "file-" + key);
+        var image = RbdImage.of(volume.path());
+        if (image.isPresent()) {
+            image.get().options().forEach(file::add);
+        } else {
+            file.add("filename", volume.path().toAbsolutePath().toString());
+        }
+        file.add("cache", cache).add("discard", discard);
+        access.aio().filter(_ -> image.isEmpty()).ifPresent(aio -> file.add("aio", aio));
         var format = VmConfig.format(volume);
         var node = node(format, CommandLine.blockNode(key))
                 .add("file", file)
