@@ -211,7 +211,7 @@ class LossScenarioTest {
     @ParameterizedTest
     @CsvSource({"0", "100", "300", "1000", "3000"})
     void whoWaitsForEachMessageWaitsForAMomentThoughPacketsAreLost(int thoughtMicros) {
-        for (int seed = 1; seed <= 10; seed++) {
+        for (int seed = 1; seed <= (Boolean.getBoolean("quorate.long") ? 10 : 2); seed++) {
             var cluster = new SimulatedRing(seed, NODES).startAll();
             cluster.advanceMillis(3000);
             cluster.loss = 0.01;
@@ -273,11 +273,18 @@ class LossScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.01, 1, 0.5", "0.01, 3, 0.5", "0.05, 1, 0.2", "0.05, 3, 0.2"})
+    @CsvSource({"0.01, 3, 0.5"})
     void throughputIsKept(double loss, int senders, double share) {
         double whole = perSecond(0, senders);
         double lossy = perSecond(loss, senders);
         assertThat(lossy).as("of " + whole).isGreaterThan(share * whole);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.01, 1, 0.5", "0.05, 1, 0.2", "0.05, 3, 0.2"})
+    @Tag("extended")
+    void throughputIsKeptWithOneSenderOrMoreLoss(double loss, int senders, double share) {
+        throughputIsKept(loss, senders, share);
     }
 
     /** Messages in a simulated second, with no change of the ring. */

@@ -24,7 +24,7 @@ class RandomFaultsTest {
 
     /** More of them with {@code -Dsimulation.seeds=1000}. */
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("simulation.seeds", 30));
+        return LongStream.range(0, Long.getLong("simulation.seeds", Boolean.getBoolean("quorate.long") ? 30 : 8));
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Somebody speaks in the name of nodes, in their present ring. Without authentication he is believed. */
 @Tag("slow")
 class LiarsFuzzTest {
-    /** {@code -Pextended}: a million packets in all instead of ten thousand. */
+    /** {@code -Pextended}: a million packets in all instead of 2500. */
     private static final int ROUNDS = Boolean.getBoolean("quorate.long") ? 100 : 1;
 
     private static final int PACKETS = 1250;
@@ -18,7 +18,7 @@ class LiarsFuzzTest {
     private static final long MOST_GROWTH_BYTES = 2L << 20;
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2})
     void whatLiarsSayStopsNobodyFillsNoMemoryAndIsOverWhenTheyAre(long seed) {
         var cluster = new FuzzedCluster(seed, true);
         long healthy = cluster.bytes();
@@ -30,5 +30,12 @@ class LiarsFuzzTest {
                     .isLessThan(healthy + MOST_GROWTH_BYTES);
         }
         assertThat(cluster.frames()).as("frames among the packets").isGreaterThan((long) ROUNDS * PACKETS / 2);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {3, 4, 5, 6, 7, 8})
+    @Tag("extended")
+    void withOtherSeeds(long seed) {
+        whatLiarsSayStopsNobodyFillsNoMemoryAndIsOverWhenTheyAre(seed);
     }
 }

@@ -9,11 +9,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Packets of older rings, and of somebody outside: a ring that works is not touched by them. */
 @Tag("slow")
 class StrangersFuzzTest {
-    /** {@code -Pextended}: a million packets in all instead of ten thousand. */
+    /** {@code -Pextended}: a million packets in all instead of 2500. */
     private static final int PACKETS = Boolean.getBoolean("quorate.long") ? 250_000 : 2500;
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {1})
     void whatStrangersSayChangesNothing(long seed) {
         var cluster = new FuzzedCluster(seed, false);
         int rings = cluster.rings();
@@ -22,5 +22,12 @@ class StrangersFuzzTest {
         assertThat(cluster.rings()).as("rings; %s", cluster).isEqualTo(rings);
         assertThat(cluster.bytes()).as("bytes kept; %s", cluster).isLessThan(2 * healthy);
         cluster.heal();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {2, 3, 4})
+    @Tag("extended")
+    void withOtherSeeds(long seed) {
+        whatStrangersSayChangesNothing(seed);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Machines with services and guests reboot, and their watchdogs are missing or busy afterwards. */
 @Tag("slow")
 class MissingWatchdogTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 20 : 2;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 20 : 1;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

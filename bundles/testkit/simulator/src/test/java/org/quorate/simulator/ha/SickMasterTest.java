@@ -15,7 +15,7 @@ import org.quorate.simulator.world.World;
 /** The HA master of a cluster with watchdogs is sick for two minutes. */
 @Tag("slow")
 class SickMasterTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 14 : 2;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 14 : 1;
     private static final long SICK_SECONDS = 120;
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ class SplitInHalvesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 4})
+    @ValueSource(ints = {2})
     void aHalfThatRegainsTheVoteOfTheDeviceWaitsForTheOtherHalf(int nodes) {
         var world = split(Layout.QDEVICE_WATCHDOG, nodes);
         for (int half : List.of(1, 0, 1)) {
@@ -37,6 +37,13 @@ class SplitInHalvesTest {
             assertThat(world.checks.failure()).isEmpty();
             assertThat(services(half(world, half))).contains("sim:b", "sim:c");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4})
+    @Tag("extended")
+    void aHalfOfTwoNodesWaitsToo(int nodes) {
+        aHalfThatRegainsTheVoteOfTheDeviceWaitsForTheOtherHalf(nodes);
     }
 
     @Test

@@ -34,8 +34,8 @@ final class Hunt {
     }
 
     /** The options of the shortest way to the first failure among so many seeds; empty if none fails. */
-    static String shortest(int seeds) {
-        for (int seed = 1; seed <= seeds; seed++) {
+    static String shortest(int first, int seeds) {
+        for (int seed = first; seed < first + seeds; seed++) {
             var shortest = Reproduction.of(Plan.of(seed, SECONDS));
             if (shortest.isPresent() && !shortest.get().outcome().transcript().isEmpty()) {
                 return shortest.get().options();

@@ -13,11 +13,20 @@ class MutantTest {
     private static final int SEEDS = 1000;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"HALF_OF_THE_VOTES_IS_QUORUM", "MESSAGES_ARE_SENT_TWICE", "THE_OLDER_TREE_WINS"})
     void eachPlantedDefectIsFoundWithinAThousandSeeds(Mutant mutant) throws Exception {
         var found = (String) new MutantLoader(mutant.edits()).call(Hunt.class, "failureFrom", firstSeed(mutant), SEEDS);
         System.out.println("planted: " + mutant + ", found by " + found);
         assertThat(found).as("%s survives", mutant).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"HALF_OF_THE_VOTES_IS_QUORUM", "MESSAGES_ARE_SENT_TWICE", "THE_OLDER_TREE_WINS"})
+    @Tag("extended")
+    void theOtherDefectsAreFound(Mutant mutant) throws Exception {
+        eachPlantedDefectIsFoundWithinAThousandSeeds(mutant);
     }
 
     /** A seed that is known to expose the mutant. If a change to a core outdates it, the search continues with the other seeds. */
@@ -45,8 +54,8 @@ class MutantTest {
 
     @Test
     void theWayToAFailureIsMadeShorter() throws Exception {
-        var options =
-                (String) new MutantLoader(Mutant.STALE_JOINS_ARE_ACCEPTED.edits()).call(Hunt.class, "shortest", SEEDS);
+        var options = (String) new MutantLoader(Mutant.STALE_JOINS_ARE_ACCEPTED.edits())
+                .call(Hunt.class, "shortest", firstSeed(Mutant.STALE_JOINS_ARE_ACCEPTED), SEEDS);
         assertThat(options).startsWith("--seed ").contains(" --seconds ", "replay");
         assertThat(options.split(",")).hasSizeLessThan(6);
     }
@@ -54,7 +63,7 @@ class MutantTest {
     @Test
     void withoutADefectNothingIsFound() throws Exception {
         assertThat((String) new MutantLoader(List.of())
-                        .call(Hunt.class, "firstFailure", Boolean.getBoolean("quorate.long") ? 200 : 3))
+                        .call(Hunt.class, "firstFailure", Boolean.getBoolean("quorate.long") ? 200 : 1))
                 .isEmpty();
     }
 }

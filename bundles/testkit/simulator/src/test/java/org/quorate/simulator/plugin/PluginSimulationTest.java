@@ -59,13 +59,7 @@ class PluginSimulationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DOES_NOT_ACT    | returned Done[], but the node is on
             DOES_NOT_VERIFY | (device IGNORES_COMMANDS) returned Done[], but the node is on
-            ERROR_MEANS_OFF | returned Power[on=false], but the node is on
-            WRONG_TARGET    | switched outlet 1 off
-            ALWAYS_FAILS    | but the device works
-            THROWS_ERROR    | threw java.lang.NoClassDefFoundError
-            RETURNS_NULL    | returned null
             """)
     void aBugInAnAgentIsFoundAndReproduced(Bug bug, String message) throws InterruptedException {
         assertFoundAndReproduced(agent(bug), message);
@@ -73,9 +67,21 @@ class PluginSimulationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            DOES_NOT_ACT    | returned Done[], but the node is on
+            ERROR_MEANS_OFF | returned Power[on=false], but the node is on
+            WRONG_TARGET    | switched outlet 1 off
+            ALWAYS_FAILS    | but the device works
+            THROWS_ERROR    | threw java.lang.NoClassDefFoundError
+            RETURNS_NULL    | returned null
+            """)
+    @Tag("extended")
+    void otherBugsInAnAgentAreFound(Bug bug, String message) throws InterruptedException {
+        aBugInAnAgentIsFoundAndReproduced(bug, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             DOES_NOT_ACT          | returned Stopped[], but the resource is RUNNING
-            DOES_NOT_VERIFY       | (machine FAILS_SILENTLY) returned Stopped[]
-            PARTIAL_MEANS_STOPPED | returned Stopped[], but the resource is PARTIAL
             WRONG_TARGET          | sent STOP for a
             ALWAYS_FAILS          | but the machine works
             THROWS_ERROR          | threw java.lang.NoClassDefFoundError
@@ -83,6 +89,16 @@ class PluginSimulationTest {
             """)
     void aBugInARuntimeIsFoundAndReproduced(Bug bug, String message) throws InterruptedException {
         assertFoundAndReproduced(runtime(bug), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DOES_NOT_VERIFY       | (machine FAILS_SILENTLY) returned Stopped[]
+            PARTIAL_MEANS_STOPPED | returned Stopped[], but the resource is PARTIAL
+            """)
+    @Tag("extended")
+    void rareBugsInARuntimeAreFound(Bug bug, String message) throws InterruptedException {
+        aBugInARuntimeIsFoundAndReproduced(bug, message);
     }
 
     @Test

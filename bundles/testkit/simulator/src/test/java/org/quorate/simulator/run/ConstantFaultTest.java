@@ -2,6 +2,7 @@ package org.quorate.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.quorate.simulator.world.World;
 
 @Tag("slow")
 class ConstantFaultTest {
+    private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final int MINUTES = 10;
     private static final int MOST_CHANGES = 2;
 
@@ -19,7 +21,7 @@ class ConstantFaultTest {
     @ParameterizedTest
     @EnumSource
     void ifEachHearsAMajorityTheRingGoesOnWithAllOfThem(Shape shape) {
-        for (int nodes : new int[] {3, 5, 7, 9}) {
+        for (int nodes : LONG ? List.of(3, 5, 7, 9) : List.of(5)) {
             var result = ConstantFault.of(shape, nodes, nodes, MINUTES);
             assertThat(result.changes()).isZero();
             assertThat(result.stableAfterNanos()).isZero();
@@ -42,7 +44,7 @@ class ConstantFaultTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7, 9})
     void withoutRelayOneOfTwoHalvesThatOneNodeHearsBothBecomesAStableRing(int nodes) {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= (LONG ? 5 : 1); seed++) {
             assertThat(ConstantFault.withoutRelay(Shape.BRIDGE, nodes, seed, MINUTES)
                             .stableAfterNanos())
                     .isBetween(0L, 120 * World.SECOND);

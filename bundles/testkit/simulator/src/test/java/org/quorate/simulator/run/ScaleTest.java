@@ -21,7 +21,7 @@ class ScaleTest {
     private static final long HOP = 100_000;
 
     static IntStream sizes() {
-        return Boolean.getBoolean("quorate.long") ? IntStream.of(3, 8, 16, 32) : IntStream.of(3, 12);
+        return Boolean.getBoolean("quorate.long") ? IntStream.of(3, 8, 12, 16, 32) : IntStream.of(3, 8);
     }
 
     @ParameterizedTest
@@ -46,7 +46,7 @@ class ScaleTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PACKET_SIZE", "LOW_BANDWIDTH"})
+    @EnumSource(names = "PACKET_SIZE")
     void membersThatProbeInTurnsFindASickNode(FaultClass fault) {
         var ids = IntStream.rangeClosed(1, 16).boxed().toList();
         var setting =
@@ -68,6 +68,13 @@ class ScaleTest {
         }
 
         assertThat(healthy.members()).hasSize(15).doesNotContain(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "LOW_BANDWIDTH")
+    @Tag("extended")
+    void membersThatProbeInTurnsFindASlowNode(FaultClass fault) {
+        membersThatProbeInTurnsFindASickNode(fault);
     }
 
     /** If each member announced its flush to all others, that alone would take n (n - 1) frames. */

@@ -18,7 +18,7 @@ class WrapTest {
     static IntStream firstNumbers() {
         return Boolean.getBoolean("quorate.long")
                 ? IntStream.of(0xFFFFFE00, 0xFFFFFFF0, 0x7FFFFE00, BEFORE_THE_HIGHEST_BIT)
-                : IntStream.of(0xFFFFFFF0, BEFORE_THE_HIGHEST_BIT);
+                : IntStream.of(0xFFFFFFF0);
     }
 
     @ParameterizedTest
