@@ -84,6 +84,7 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeThatDiesWithoutItsDaemonIsAProcessThatIsDown() throws Exception {
         try (var tour = cluster().tour("process")) {
             var gone = tour.of(cluster().node(3)).self();
@@ -96,6 +97,7 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
+    @Tag("extended")
     void aNodeThatStopsInOrderLeavesItsGroups() throws Exception {
         try (var tour = cluster().tour("goodbye")) {
             var gone = tour.of(cluster().node(3)).self();

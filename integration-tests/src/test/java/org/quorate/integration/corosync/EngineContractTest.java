@@ -53,7 +53,7 @@ abstract class EngineContractTest {
     // ---- process groups
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 1200, 5000, (1 << 20) - 1024, 2_000_000})
+    @ValueSource(ints = {0, 2_000_000})
     void messagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(int size) throws Exception {
         try (var tour = cluster.tour("sizes")) {
             tour.mark(tour.all().getFirst());
@@ -61,6 +61,13 @@ abstract class EngineContractTest {
             tour.allSend(count, size);
             tour.assertSame(3L * count);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1200, 5000, (1 << 20) - 1024})
+    @Tag("extended")
+    void messagesOfOtherSizesComeInOneOrder(int size) throws Exception {
+        messagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(size);
     }
 
     @Test

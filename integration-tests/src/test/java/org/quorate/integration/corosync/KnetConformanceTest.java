@@ -182,7 +182,7 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @ParameterizedTest
-    @CsvSource({"zlib,6", "lz4,0", "zstd,3"})
+    @CsvSource({"zstd,3"})
     void checkpoint15WhatIsCompressedIsReadOnBothSides(String model, int level) throws IOException {
         var compression = "\n  knet_compression_model: " + model + "\n  knet_compression_level: " + level;
         try (var cluster = cluster(KNET + compression, 1, 2, key(KEY_BYTES))) {
@@ -199,6 +199,13 @@ class KnetConformanceTest extends KnetCheckpoints {
             assertThat(cluster.real(0).statistic("stats.knet.handle.tx_compressed_packets"))
                     .isPositive();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zlib,6", "lz4,0"})
+    @Tag("extended")
+    void checkpoint15WithTheOtherModels(String model, int level) throws IOException {
+        checkpoint15WhatIsCompressedIsReadOnBothSides(model, level);
     }
 
     private static void watch(MixedCluster cluster, Node at, int from, String name, String match) {

@@ -52,9 +52,11 @@ class LinkFailoverTest {
             try (var tour = cluster.tour("failover")) {
                 tour.mark(tour.all().getFirst());
                 fails(cluster, tour, network -> network.cutLink(0));
-                fails(cluster, tour, network -> network.cutFrom(1, 0));
-                fails(cluster, tour, network -> network.loseOn(0, 30));
-                fails(cluster, tour, network -> network.narrow(0, NARROW_BYTES));
+                if (Boolean.getBoolean("quorate.long")) {
+                    fails(cluster, tour, network -> network.cutFrom(1, 0));
+                    fails(cluster, tour, network -> network.loseOn(0, 30));
+                    fails(cluster, tour, network -> network.narrow(0, NARROW_BYTES));
+                }
             }
         }
     }

@@ -192,6 +192,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint07AProcessOfTheQuorateNodeLeavesAndJoinsAgain() throws Exception {
         try (var tour = tour("ours")) {
             var client = tour.of(cluster.ours());
@@ -226,7 +227,7 @@ abstract class MixedRingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 1199, 1200, 1201, 1219, 1220, 1400, 5000, (1 << 20) - 1024, 2_000_000})
+    @ValueSource(ints = {0, 1200, 1201, 2_000_000})
     void checkpoint08MessagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(int size) throws Exception {
         try (var tour = tour("sizes")) {
             tour.mark(tour.all().getFirst());
@@ -234,6 +235,13 @@ abstract class MixedRingTest {
             tour.allSend(count, size);
             tour.assertSame(3L * count);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1199, 1219, 1220, 1400, 5000, (1 << 20) - 1024})
+    @Tag("extended")
+    void checkpoint08WithOtherSizes(int size) throws Exception {
+        checkpoint08MessagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(size);
     }
 
     @Test
@@ -267,7 +275,7 @@ abstract class MixedRingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5, 20})
+    @ValueSource(ints = {5})
     void checkpoint10NothingDivergesWhenPacketsAreLostOnTheirWayToEachNode(int percent) throws Exception {
         try (var tour = tour("loss")) {
             tour.mark(tour.all().getFirst());
@@ -283,6 +291,13 @@ abstract class MixedRingTest {
                     .as("packets lost")
                     .isPositive();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    @Tag("extended")
+    void checkpoint10WithOtherLossRates(int percent) throws Exception {
+        checkpoint10NothingDivergesWhenPacketsAreLostOnTheirWayToEachNode(percent);
     }
 
     @Test
@@ -458,6 +473,7 @@ abstract class MixedRingTest {
     }
 
     @Test
+    @Tag("extended")
     void checkpoint20ACorosyncNodeThatShutsDownIsMissedAtOnce() throws Exception {
         int from = cluster.ours().log().length();
         assertThat(cluster.real(0).ask("corosync-cfgtool", "-H").exitCode()).isZero();

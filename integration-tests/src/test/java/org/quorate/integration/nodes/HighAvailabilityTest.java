@@ -112,6 +112,7 @@ class HighAvailabilityTest {
 
     @Test
     @Order(2)
+    @Tag("extended")
     void aMistakeInTheNameOfAnAgentCanBeMended() throws Exception {
         cluster.shell(1, "ha:add ocf:e agent=test:Fiel");
         awaitStatus("ocf:e +error +- .* is missing or not executable");

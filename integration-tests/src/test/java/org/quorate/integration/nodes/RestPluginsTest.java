@@ -124,7 +124,7 @@ class RestPluginsTest {
                 "127.0.0.1:" + shell("rest:port").output().strip(),
                 shell("tree:cat pve-root-ca.pem").output())) {
             var restarts = new FutureTask<>(() -> {
-                for (int i = 0; i < 4; i++) {
+                for (int i = 0; i < (Boolean.getBoolean("quorate.long") ? 4 : 1); i++) {
                     shell("bundle:stop org.quorate.clusterfs; bundle:stop org.quorate.status");
                     long starts = serverStarts();
                     shell("bundle:start org.quorate.status; bundle:start org.quorate.clusterfs");

@@ -168,12 +168,13 @@ class ProceduresTest {
                             sleep 0.1
                         done
                         """)).toList();
-        for (int machine : ALL) {
+        for (int machine : Boolean.getBoolean("quorate.long") ? ALL : List.of(1)) {
             var before = machines.type(machine, "systemctl show -P MainPID quorate");
             machines.type(machine, "/opt/site/install-packages /share/next");
             assertThat(machines.type(machine, "systemctl show -P MainPID quorate"))
                     .isNotEqualTo(before);
             cluster.awaitVotes(machine, 3);
+            assertThat(machines.type(machine, "dpkg-query -W quorate")).contains(Packages.UPGRADE);
             int count = acknowledged(machine).size();
             Await.until(
                     "n" + machine + " writes again", () -> acknowledged(machine).size() > count);
@@ -186,7 +187,6 @@ class ProceduresTest {
             for (int writer : ALL) {
                 assertThat(List.of(stored.split(" "))).containsAll(acknowledged(writer));
             }
-            assertThat(machines.type(machine, "dpkg-query -W quorate")).contains(Packages.UPGRADE);
             assertThat(
                             machines.type(
                                     machine,

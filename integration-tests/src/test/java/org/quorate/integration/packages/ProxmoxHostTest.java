@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,6 +35,7 @@ import org.quorate.integration.nodes.Await;
 class ProxmoxHostTest {
     private static final String INSTALL = APT + "-o Dpkg::Use-Pty=0 install quorate-pve";
     private static final String REMOVE = APT + "-o Dpkg::Use-Pty=0 remove quorate-pve";
+    private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final String RING = "pvecm status | grep 'Ring ID'";
 
     private ProxmoxHosts hosts;
@@ -389,16 +391,9 @@ class ProxmoxHostTest {
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 5));
         machines.await(2, "pvecm qdevice status", "\nQNetd host:\\s+192.168.15.4:5403.*\nState:\\s+Connected");
-        // corosync holds up each new ring until its QDevice has decided, which needs the reports of all members.
-        hosts.withoutHa(3, REMOVE);
-        hosts.keepingLocks(2, "systemctl restart corosync");
-        hosts.awaitVotes(3, 5);
-        hosts.withoutHa(3, INSTALL);
-        hosts.awaitVotes(3, 5);
-        assertThat(machines.type(3, "journalctl -t corosync | grep 'quorum device'"))
-                .contains("waiting for")
-                .doesNotContain("lost contact");
-
+        if (LONG) {
+            aCorosyncNodeSharesTheQDevice();
+        }
         hosts.keepingLocks(1, "pvecm qdevice remove");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));
         MEMBERS.forEach(host -> machines.await(host, "pvecm status", "Expected votes: +3\n.*Quorum: +2"));
@@ -421,7 +416,7 @@ class ProxmoxHostTest {
     @Test
     @Order(19)
     void removalReturnsToTheOriginalsWithAllData() {
-        for (int host : HOSTS) {
+        for (int host : LONG ? HOSTS : List.of(1, 4)) {
             hosts.withoutHa(host, REMOVE);
             hosts.assertRunsOriginals(host);
             hosts.awaitWorkload();
@@ -451,6 +446,18 @@ class ProxmoxHostTest {
         assertThat(machines.attempt(4, "echo text >/etc/pve/refused").exitCode())
                 .isOne();
         assertThat(machines.type(4, "pgrep -ox quorate")).isEqualTo(process);
+    }
+
+    private void aCorosyncNodeSharesTheQDevice() {
+        // corosync holds up each new ring until its QDevice has decided, which needs the reports of all members.
+        hosts.withoutHa(3, REMOVE);
+        hosts.keepingLocks(2, "systemctl restart corosync");
+        hosts.awaitVotes(3, 5);
+        hosts.withoutHa(3, INSTALL);
+        hosts.awaitVotes(3, 5);
+        assertThat(machines.type(3, "journalctl -t corosync | grep 'quorum device'"))
+                .contains("waiting for")
+                .doesNotContain("lost contact");
     }
 
     private void rejoin() {

@@ -467,6 +467,7 @@ class QnetdDeviceTest {
     }
 
     @Test
+    @Tag("extended")
     void usesTheDatabaseOfCorosyncQdeviceAlsoAfterANewSetup() throws Exception {
         var node = new Node(1, "on");
         for (int ring : List.of(4, 8)) {
