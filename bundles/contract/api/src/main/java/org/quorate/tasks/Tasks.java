@@ -8,7 +8,7 @@ import org.osgi.annotation.versioning.ProviderType;
 import org.quorate.access.Caller;
 
 /**
- * Starts and lists tasks. A task is a long operation with a log. The node keeps its newest 100 tasks and
+ * Starts and lists tasks. A task is a long operation with a log. The node keeps the running tasks and the last 100 others, and
  * publishes the newest 25. This service is thread safe, and its methods may block on the disk.
  */
 @ProviderType

@@ -89,8 +89,14 @@ public final class ProcessTasks implements Tasks {
         return task.upid().toString();
     }
 
+    /** Goes by the exit time, because a task such as {@code migrateall} outlasts any number of later ones. */
     private void deleteOldLogs() throws IOException {
-        for (var task : newest().stream().skip(KEPT).toList()) {
+        var expired = newest().stream()
+                .filter(task -> task.end().isPresent())
+                .sorted(Comparator.comparing(task -> task.end().orElseThrow(), Comparator.reverseOrder()))
+                .skip(KEPT)
+                .toList();
+        for (var task : expired) {
             Files.deleteIfExists(directory.resolve(task.upid().toString()));
         }
     }
