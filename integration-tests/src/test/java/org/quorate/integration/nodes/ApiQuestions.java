@@ -22,7 +22,7 @@ final class ApiQuestions {
     private static final String DNS = "/nodes/{node}/dns";
 
     /** Would create and start guests on the machine that runs the test. */
-    private static final String GUESTS = "/nodes/\\{node}/(qemu|lxc|startall|stopall).*";
+    private static final String GUESTS = "/nodes/\\{node}/(qemu|lxc|startall|stopall|migrateall).*";
 
     private static final String FORM = "application/x-www-form-urlencoded";
 

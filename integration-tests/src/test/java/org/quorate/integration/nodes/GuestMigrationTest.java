@@ -107,6 +107,27 @@ class GuestMigrationTest {
     }
 
     @Test
+    void migrateallWaitsForHaAndContinuesAfterAFailure() throws Exception {
+        create(112, "common", directory.resolve("common"));
+        Files.writeString(cluster.file(1, "nodes/n1/qemu-server/110.conf"), "lock: backup\n");
+        Files.writeString(cluster.file(1, "nodes/n1/qemu-server/111.conf"), "memory: 32\n");
+        run(1, "qm", "start 112");
+        long count = awaitCounting(1, 112, 0);
+        run(1, "ha-manager", "add vm:112");
+        try {
+            Await.match("vm:112 \\(n1, started", () -> run(1, "ha-manager", "status"));
+            var result = Program.ofDistribution()
+                    .run(words(1, "pvenode", "migrateall n2 --vms 110,111,112 --max-workers 2"));
+            assertThat(result.toString())
+                    .contains("it is locked", "VM 111: is on n2", "VM 112: is on n2", "the migration of VM 110 failed");
+            assertThat(result.exitCode()).isOne();
+            assertThat(count(2, 112)).isGreaterThanOrEqualTo(count);
+        } finally {
+            run(1, "ha-manager", "remove vm:112");
+        }
+    }
+
+    @Test
     @Tag("extended")
     void guestSurvivesTheKillOfEitherNode() throws Exception {
         create(102, "local", local(1));

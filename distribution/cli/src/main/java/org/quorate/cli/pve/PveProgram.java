@@ -18,7 +18,7 @@ public final class PveProgram {
             case "pct" ->
                 "clone cpusets delsnapshot df fsck fstrim listsnapshot mount move-volume move_volume pull push remote-migrate"
                         + " rescan resize restore rollback snapshot template unmount";
-            case "pvenode" -> "acme cert config migrateall task wakeonlan";
+            case "pvenode" -> "acme cert config task wakeonlan";
             case "pvesm" -> "apiinfo export extractconfig import prune-backups scan";
             case "pvesr" -> "finalize-local-job prepare-local-job run set-state";
             default -> "";
