@@ -53,9 +53,11 @@ public record Declaration(Map<String, Rule> parameters, Optional<Access> allowed
         if (caller.isRoot() || isForWorld()) {
             return;
         }
-        var rule = allowed.orElseThrow(() -> OperationException.forbidden("only root@pam is allowed"));
+        var hint = caller.getName().contains("!") ? "; an API token also needs the grant root-access" : "";
+        var rule = allowed.orElseThrow(() -> OperationException.forbidden("only root@pam is allowed" + hint));
         if (!rule.value().equals(Allowed.USERS) && !caller.may(rule.value(), aclPath(rule, given))) {
-            throw OperationException.forbidden(rule.value() + " on " + aclPath(rule, given));
+            var needed = rule.value() + " on " + aclPath(rule, given);
+            throw OperationException.forbidden(needed + (needed.equals("Permissions.Modify on /") ? hint : ""));
         }
     }
 
