@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.framework.FrameworkUtil;
+import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Reply;
 
 /** Measures this machine. Fields have the names that Proxmox VE uses. */
@@ -34,8 +35,16 @@ public final class Machine {
             Space swap,
             Space rootfs,
             String kversion,
-            String pveversion)
+            String pveversion,
+            @JsonName("current-kernel") Kernel kernel,
+            @JsonName("boot-info") Boot boot)
             implements Reply {}
+
+    /** The running kernel, as {@code uname} reports it. */
+    public record Kernel(String sysname, String release, String version, String machine) implements Reply {}
+
+    /** The firmware that has booted the machine: {@code efi} or {@code legacy-bios}. */
+    public record Boot(String mode) implements Reply {}
 
     /** The processors: {@code cpus} counts threads, and {@code cores} the cores of all sockets. */
     public record CpuInfo(int cpus, int cores, int sockets, String model, Optional<String> mhz, Optional<String> flags)
@@ -65,7 +74,18 @@ public final class Machine {
                 new Space(swap, freeSwap, freeSwap, freeSwap, swap - freeSwap),
                 new Space(disk, freeDisk, usableDisk, usableDisk, disk - freeDisk),
                 system.getName() + " " + system.getVersion(),
-                "quorate/" + release());
+                "quorate/" + release(),
+                kernel(),
+                new Boot(Files.exists(proc.resolveSibling("sys/firmware/efi")) ? "efi" : "legacy-bios"));
+    }
+
+    private Kernel kernel() throws IOException {
+        var machine = system.getArch().replace("amd64", "x86_64");
+        return new Kernel(
+                system.getName(),
+                system.getVersion(),
+                read("sys/kernel/version").strip(),
+                machine);
     }
 
     /** Caches that the kernel can reclaim do not count as used. */

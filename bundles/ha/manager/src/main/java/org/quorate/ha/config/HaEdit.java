@@ -33,7 +33,8 @@ public final class HaEdit {
         requireHeaders();
         for (var section : before.sections(file)) {
             if (section.id().equals(id) || (file != HaFile.RESOURCES && id.endsWith(":" + section.name()))) {
-                throw new HaRefusedException(section.id() + " already exists");
+                // Clients of Proxmox VE match the words in parentheses.
+                throw new HaRefusedException(section.id() + " already exists (ID already defined)");
             }
         }
         return checked(id, values, with(content, id, values).bytes());

@@ -93,7 +93,8 @@ public final class MetricServers {
 
     byte[] created(String id, String type, Map<String, String> given) throws FormatException {
         if (file.sections().stream().anyMatch(section -> section.name().equals(id))) {
-            throw OperationException.invalid("id", KIND + " '" + id + "' already exists");
+            // Clients of Proxmox VE match the words in parentheses.
+            throw OperationException.invalid("id", KIND + " '" + id + "' already exists (ID already defined)");
         }
         var values = SchemaParameters.forCreate(keys(type), given);
         return bytes(file.with(type + ":" + id, values));

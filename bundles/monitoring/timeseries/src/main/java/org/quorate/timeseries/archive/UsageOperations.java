@@ -6,10 +6,12 @@ import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.access.Caller;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Default;
 import org.quorate.spi.operation.Inline;
 import org.quorate.spi.operation.Operation;
+import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
@@ -73,12 +75,17 @@ public final class UsageOperations implements OperationProvider {
     @Operation("Show the recorded measurements of a storage on a node.")
     @Route("GET /nodes/{node}/storage/{storage}/rrddata")
     @Command(value = "metrics usage storage {node} {storage}", defaults = "timeframe=hour")
-    @Allowed(value = "Datastore.Audit", path = "/storage/{storage}")
+    @Allowed(Allowed.USERS)
     public List<Row> storage(
+            Caller caller,
             @Field("node name") String node,
             @Field(value = "storage ID", pattern = "[A-Za-z][A-Za-z0-9_.-]*", rule = "a storage ID") String storage,
             Period period)
             throws IOException {
+        var path = "/storage/" + storage;
+        if (!caller.may("Datastore.Audit", path) && !caller.may("Datastore.AllocateSpace", path)) {
+            throw OperationException.forbidden("Datastore.Audit or Datastore.AllocateSpace on " + path);
+        }
         return rows(series.storage(node, storage, period.timeframe, period.consolidation()));
     }
 

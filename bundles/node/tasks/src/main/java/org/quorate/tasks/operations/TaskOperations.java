@@ -25,6 +25,7 @@ import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationException.Kind;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tasks.Task;
@@ -121,6 +122,7 @@ public final class TaskOperations implements OperationProvider {
     @Operation("Print the log of a task of this node.")
     @Route(value = "GET /nodes/{node}/tasks/{upid}/log", defaults = "limit=50")
     @Command(value = "task log {upid}", view = "text")
+    @Unsupported("download=0")
     @Allowed(Allowed.USERS)
     public List<TaskReplies.LogLine> log(OperationContext context, @Field("task ID (UPID)") TaskId upid, Page page) {
         try {

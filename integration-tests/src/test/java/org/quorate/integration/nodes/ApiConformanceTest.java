@@ -1,0 +1,187 @@
+package org.quorate.integration.nodes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import jakarta.json.JsonString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Checks on one node what clients of Proxmox VE rely on. If the property {@value #SCHEMA} names its API schema, each route of it that the node
+ * serves becomes a test.
+ */
+@Tag("system")
+class ApiConformanceTest {
+    private static final String SCHEMA = "quorate.pve.api";
+    private static final int NETWORK = 186;
+    private static final String HASH = "$5$abcdefgh$AVKsPBNtNFkXXKvvkrPMobKUZbm0i7P2XfVbwGW9BS/";
+    private static final String SETTINGS = """
+        {
+          "org.quorate.guest.qemu": { "accelerator": "tcg" },
+          "org.quorate.storage": { "local.path": "%1$s/local" },
+          "org.quorate.rest.host": {
+            "resolv.conf": "%1$s/resolv.conf", "interfaces": "%1$s/interfaces",
+            "lsblk": "%2$s/fake-lsblk", "smartctl": "%2$s/fake-smartctl"
+          }
+        }
+        """;
+
+    @TempDir
+    static Path directory;
+
+    private static BareMachines machines;
+    private static ApiClient api;
+    private static ApiCallers callers;
+
+    @BeforeAll
+    @Timeout(240)
+    static void start() throws Exception {
+        machines = new BareMachines(directory, NETWORK);
+        var address = machines.address(0, 1);
+        machines.done(1, "create", "conformance", "--name", "n1", "--link0", address);
+        Files.writeString(
+                machines.home(1).resolve("etc/quorate.json"),
+                SETTINGS.formatted(
+                        directory, Path.of("src/test/surface/fixture/bin").toAbsolutePath()));
+        machines.start(1, "--rest", address + ":0");
+        Await.until(
+                "the API listens", () -> machines.shell(1, "rest:port").strip().matches("[0-9]+"));
+        api = new ApiClient(
+                address + ":" + machines.shell(1, "rest:port").strip(), machines.shell(1, "tree:cat pve-root-ca.pem"));
+        machines.shell(1, "tree:put priv/shadow.cfg 'root@pam:" + HASH + ":'");
+        Await.until(
+                "the API responds", () -> api.call("GET", "access/ticket", "").statusCode() == 200);
+        callers = new ApiCallers(api);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        try {
+            machines.shell(1, "qm:stop 100 --skiplock"); // A VM outlives its node.
+        } finally {
+            machines.close();
+            if (api != null) {
+                api.close();
+            }
+        }
+    }
+
+    @Test
+    void oneSettingRestoresTheOldAnswers() throws Exception {
+        var product = callers.succeed("GET /version", "").asJsonObject().getString("quorate");
+        machines.shell(1, "settings:set org.quorate.rest.api compatibility 0.2.0");
+        try {
+            awaitVersion(product);
+        } finally {
+            machines.shell(1, "settings:unset org.quorate.rest.api compatibility");
+        }
+        awaitVersion("9.1.0");
+    }
+
+    private static void awaitVersion(String version) {
+        Await.until(
+                "the version is " + version,
+                () -> callers.succeed("GET /version", "")
+                        .asJsonObject()
+                        .getString("version")
+                        .equals(version));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /storage                      | storage=twice&type=dir&path=/twice&disable=1     | already defined
+        /cluster/ha/groups            | group=twice&nodes=n1                             | already defined
+        /cluster/metrics/server/twice | type=graphite&server=localhost&port=1&disable=1  | already defined
+        /pools                        | poolid=twice                                     | already exists
+        /access/groups                | groupid=twice                                    | already exists
+        /access/roles                 | roleid=twice                                     | already exists
+        """)
+    void errorsHaveTheWordsThatClientsMatch(String path, String form, String words) throws Exception {
+        callers.succeed("POST " + path, form);
+        var repeated = callers.send(callers.root, "POST " + path, form);
+        var object = path.replace("/twice", "") + "/twice";
+        callers.succeed("DELETE " + object, "");
+        assertThat(repeated).asString().contains(words);
+        for (var method : List.of("GET ", "DELETE ")) {
+            assertThat(callers.send(callers.root, method + object, ""))
+                    .asString()
+                    .containsAnyOf("does not exist", "no such ha");
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachRouteConforms() throws Exception {
+        var schema = System.getProperty(SCHEMA);
+        if (schema == null) {
+            return Stream.of();
+        }
+        Requires.programs("qemu-system-x86_64", "qemu-img", "lxc-start");
+        var served = new HashSet<String>();
+        callers.send(callers.root, "GET /openapi", "")
+                .body()
+                .getJsonObject("paths")
+                .forEach((path, methods) ->
+                        methods.asJsonObject().keySet().forEach(method -> served.add(shape(method + " " + path))));
+        var plan = prepare();
+        var routes = ApiCallers.parse(Files.readString(Path.of(schema))).getJsonArray("routes").stream()
+                .map(route -> new DeclaredRoute(route.asJsonObject()))
+                .filter(route -> served.contains(shape(route.toString())))
+                .sorted(plan.order())
+                .toList();
+        assertThat(routes).hasSizeGreaterThan(200);
+        return routes.stream()
+                .map(route -> dynamicTest(
+                        route.toString(),
+                        () -> assertThat(new RouteConformance(callers, plan, route).differences())
+                                .as("%s", route)
+                                .isEmpty()));
+    }
+
+    private static String shape(String route) {
+        return route.toLowerCase(Locale.ROOT).replaceAll("\\{[^}]+}", "_");
+    }
+
+    /** Creates the files and the task that the plan refers to. */
+    private static ConformancePlan prepare() throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("interfaces"), "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.1/24\n");
+        var root = Files.createDirectories(directory.resolve("root/etc")).getParent();
+        var template = Files.createDirectories(directory.resolve("data/template/cache"))
+                .resolve("empty.tar.gz");
+        assertThat(new Program(Path.of("tar"))
+                        .run("-C", root.toString(), "-czf", template.toString(), ".")
+                        .exitCode())
+                .isZero();
+        machines.shell(
+                1,
+                "tree:put nodes/n1/lxc/201.conf 'lock: backup'; tree:put nodes/n1/qemu-server/101.conf 'memory: 16'");
+        callers.succeed("POST /pools", "poolid=second");
+        var task = (JsonString) callers.succeed("POST /nodes/n1/startall", "");
+        try (var in = Objects.requireNonNull(ApiConformanceTest.class.getResourceAsStream("conformance.txt"))) {
+            return ConformancePlan.parse(new String(in.readAllBytes(), UTF_8)
+                    .replace("$DIRECTORY", directory.toString())
+                    .replace("$N1", machines.address(0, 1))
+                    .replace("$N2", machines.address(0, 2))
+                    .replace("$PASSWORD", ApiCallers.PASSWORD)
+                    .replace("$TASK", task.getString()));
+        }
+    }
+}
