@@ -354,6 +354,18 @@
         <artifactId>org.apache.felix.http.jetty12</artifactId>
         <version>2.0.8</version>
       </dependency>
+      <!-- The release of the Jetty that Felix HTTP embeds. -->
+      <dependency>
+        <groupId>org.eclipse.jetty.websocket</groupId>
+        <artifactId>jetty-websocket-core-server</artifactId>
+        <version>12.1.13</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>org.apache.felix</groupId>
         <artifactId>org.apache.felix.http.servlet-api</artifactId>

@@ -92,6 +92,10 @@
       <artifactId>jakarta.json</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.websocket</groupId>
+      <artifactId>jetty-websocket-core-server</artifactId>
+    </dependency>
     <!-- Embeds and exports Jetty, whose API sets the reason phrase. -->
     <dependency>
       <groupId>org.apache.felix</groupId>

@@ -158,6 +158,11 @@ public final class Callers {
                 : cookies.getOrDefault(COOKIE, cookies.get(CONSOLE_COOKIE));
     }
 
+    static boolean hasToken(ContainerRequestContext request) {
+        var header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
+        return header != null && header.startsWith(TOKEN);
+    }
+
     static boolean isJoiner(ContainerRequestContext request) {
         var header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
         return header != null && header.startsWith(JOINER);

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -73,6 +74,11 @@ public final class NodeProxy {
 
     private record Peer(String fingerprint, HttpClient client) {}
 
+    /** Completes a request that has its address and credentials, and sends it. */
+    private interface Exchange {
+        Response perform(HttpClient client, HttpRequest.Builder copy) throws IOException, InterruptedException;
+    }
+
     /** Creates the proxy. */
     @Activate
     public NodeProxy(
@@ -97,12 +103,55 @@ public final class NodeProxy {
      * @param form the parameters of a request that has a body
      */
     Optional<Response> forward(ContainerRequestContext request, String name, byte[] form) {
+        return route(request, name, query(request), (client, copy) -> {
+            if (form.length > 0) {
+                copy.header(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
+            }
+            copy.timeout(RESPONSE_TIMEOUT)
+                    .method(
+                            request.getMethod(),
+                            form.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(form));
+            return relayed(client.send(copy.build(), BodyHandlers.ofByteArray()));
+        });
+    }
+
+    /** Forwards a file as the whole body, with all parameters in the query. */
+    Optional<Response> forwardUpload(
+            ContainerRequestContext request, String name, Map<String, List<String>> parameters, Upload upload) {
+        return route(
+                request,
+                name,
+                "?" + new String(RequestBody.form(parameters), UTF_8),
+                (client, copy) -> relayed(upload.forward(client, copy, RESPONSE_TIMEOUT)));
+    }
+
+    Optional<Response> forwardWebSocket(ContainerRequestContext request, String name) {
+        return route(
+                request,
+                name,
+                query(request),
+                (client, copy) -> Upgrades.forward(
+                        request, client, copy.timeout(RESPONSE_TIMEOUT).build()));
+    }
+
+    private static String query(ContainerRequestContext request) {
+        var query = request.getUriInfo().getRequestUri().getRawQuery();
+        return query == null ? "" : "?" + query;
+    }
+
+    private static Response relayed(HttpResponse<byte[]> response) {
+        return Response.status(response.statusCode())
+                .entity(new ForwardedBody(response.body()))
+                .build();
+    }
+
+    private Optional<Response> route(ContainerRequestContext request, String name, String query, Exchange exchange) {
         var node = remoteNode(name);
         if (node.isPresent() && request.getHeaderString(FORWARDED) != null) {
             throw new OperationException(
                     OperationException.Kind.UNREACHABLE, "this node is " + self.name() + ", not " + name);
         }
-        return node.map(target -> send(request, target, form));
+        return node.map(target -> send(request, target, query, exchange));
     }
 
     /** Returns the name that an alias of this node stands for. A node that really has that name keeps it. */
@@ -126,7 +175,7 @@ public final class NodeProxy {
                 "cannot look up node " + name + "; start the bundle org.quorate.inventory on " + self.name());
     }
 
-    private Response send(ContainerRequestContext request, ClusterNode node, byte[] form) {
+    private Response send(ContainerRequestContext request, ClusterNode node, String query, Exchange exchange) {
         var published = status.value(node.nodeId(), ADDRESS_KEY)
                 .map(value -> new String(value, UTF_8))
                 .orElseThrow(() -> new OperationException(
@@ -147,10 +196,7 @@ public final class NodeProxy {
                 continue;
             }
             try {
-                var response = client.send(copy(request, address, form), BodyHandlers.ofByteArray());
-                return Response.status(response.statusCode())
-                        .entity(new ForwardedBody(response.body()))
-                        .build();
+                return exchange.perform(client, copy(request, address, query));
             } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException _) {
                 addresses.failed(address); // the node has not received the request, so it can be sent again
             } catch (IOException _) {
@@ -175,25 +221,17 @@ public final class NodeProxy {
                 .toList();
     }
 
-    private static HttpRequest copy(ContainerRequestContext request, String address, byte[] form) {
-        var uri = request.getUriInfo().getRequestUri();
-        var query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        var forwarded = HttpRequest.newBuilder(URI.create("https://" + address + uri.getRawPath() + query))
-                .timeout(RESPONSE_TIMEOUT)
-                .header(FORWARDED, "1")
-                .method(
-                        request.getMethod(),
-                        form.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(form));
-        if (form.length > 0) {
-            forwarded.header(HttpHeaders.CONTENT_TYPE, RequestBody.FORM);
-        }
+    private static HttpRequest.Builder copy(ContainerRequestContext request, String address, String query) {
+        var path = request.getUriInfo().getRequestUri().getRawPath();
+        var forwarded = HttpRequest.newBuilder(URI.create("https://" + address + path + query))
+                .header(FORWARDED, "1");
         for (var name : COPIED_HEADERS) {
             var value = request.getHeaderString(name);
             if (value != null) {
                 forwarded.header(name, value);
             }
         }
-        return forwarded.build();
+        return forwarded;
     }
 
     /** Replaces the client if the certificate of the node has changed. */

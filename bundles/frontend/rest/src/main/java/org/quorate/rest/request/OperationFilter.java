@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
+import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.quorate.operations.declaration.RouteBinding;
 import org.quorate.rest.response.UnknownRoutes;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
+import org.quorate.support.Upgradable;
 
 /** Passes requests to their operations. It runs before Jersey matches a resource, because a resource class hides all paths below its own. */
 @PreMatching
@@ -62,7 +64,8 @@ final class OperationFilter implements ContainerRequestFilter {
         }
     }
 
-    private record Client(Caller caller, ContainerRequestContext request) implements OperationContext {
+    private record Client(Caller caller, ContainerRequestContext request, Upload upload)
+            implements OperationContext, Upgradable {
         @Override
         public String origin() {
             return Origin.of(request);
@@ -70,8 +73,17 @@ final class OperationFilter implements ContainerRequestFilter {
 
         @Override
         public InputStream input() {
-            RequestLimits.allowUpload(request);
-            return request.getEntityStream();
+            return upload.file();
+        }
+
+        @Override
+        public boolean wantsWebSocket() {
+            return Upgrades.isRequested(request);
+        }
+
+        @Override
+        public ByteChannel upgrade() throws IOException {
+            return Upgrades.accept(request);
         }
     }
 
@@ -154,26 +166,34 @@ final class OperationFilter implements ContainerRequestFilter {
         if (isAbortedByPlugin(request)) {
             return;
         }
+        if (Upgrades.isRequested(request)) {
+            Upgrades.requireSameOrigin(request);
+        }
         var given = RequestBody.parameters(request, declaration);
+        var upload = new Upload(request);
+        upload.readFields(caller, target.route(), path, given);
         var server = new Server(
                 Audit.PROGRAM,
                 config.log_reads(),
                 Duration.ofSeconds(Math.max(1, config.plugin_timeout_seconds())),
                 node -> {
-                    if (declaration.upload() && proxy.remoteNode(node).isPresent()) {
-                        throw OperationException.invalid(
-                                Binding.NODE, "an upload is not forwarded; send it to " + node);
+                    if (declaration.upload()) {
+                        return proxy.forwardUpload(request, node, given, upload);
+                    }
+                    if (Upgrades.isRequested(request)) {
+                        return proxy.forwardWebSocket(request, node);
                     }
                     return proxy.forward(request, node, form(request, declaration, given));
                 });
         EarlyRefusals.end(request);
         try {
             var result = routes.call(
-                    target, new Request(new Client(caller, request), request.getMethod(), path, given), server);
+                    target, new Request(new Client(caller, request, upload), request.getMethod(), path, given), server);
             request.abortWith(
                     result instanceof Response forwarded
                             ? forwarded
-                            : Response.ok(result).build());
+                            : Upgrades.response(request)
+                                    .orElseGet(() -> Response.ok(result).build()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new OperationException(OperationException.Kind.FAILED, "this node is shutting down");

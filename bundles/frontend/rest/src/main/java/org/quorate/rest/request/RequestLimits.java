@@ -56,7 +56,11 @@ public final class RequestLimits implements ContainerRequestFilter {
             throw new ApiException(
                     UNSUPPORTED_TYPE, "send the file as the body, with Content-Type application/octet-stream");
         }
-        request.setEntityStream(new Body((InputStream) request.getProperty(UNLIMITED_BODY)));
+        request.setEntityStream(unlimitedBody(request));
+    }
+
+    static InputStream unlimitedBody(ContainerRequestContext request) {
+        return new Body((InputStream) request.getProperty(UNLIMITED_BODY));
     }
 
     static void checkFields(String where, long count) {

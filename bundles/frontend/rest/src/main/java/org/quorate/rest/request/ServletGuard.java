@@ -53,6 +53,9 @@ public final class ServletGuard implements Filter {
     /** The request attribute with the {@link Caller}, or with {@code true} on a public path. */
     static final String ADMISSION = ServletGuard.class.getName();
 
+    /** The request attribute with the server's own request, for {@link Upgrades}. */
+    static final String REQUEST = ADMISSION + ".request";
+
     private static final System.Logger LOG = System.getLogger(ServletGuard.class.getName());
     private static final Pattern CONSOLE_FILES =
             Pattern.compile("/(index\\.html|icon\\.svg|licenses\\.txt|(assets|panels)/.+)?");
@@ -130,10 +133,12 @@ public final class ServletGuard implements Filter {
                 authorize(caller, destination);
                 request.setAttribute(ADMISSION, caller);
             }
+            request.setAttribute(REQUEST, request);
             chain.doFilter(
                     new AdmittedRequest(
                             request, caller, () -> destination(request).id() == destination.id()),
                     response);
+            Upload.discardRest(request, response);
         } catch (AdmittedRequest.ServletChangedException _) {
             Checkpoint.refuse(response, SC_SERVICE_UNAVAILABLE, RETRY);
         } catch (ApiException e) {

@@ -20,8 +20,9 @@ public final class Envelope implements ContainerResponseFilter {
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
-        if (response.getEntity() instanceof StreamingOutput) {
-            return; // a stream has its own format
+        if (response.getEntity() instanceof StreamingOutput
+                || response.getStatusInfo().getFamily() == Response.Status.Family.INFORMATIONAL) {
+            return; // a stream or WebSocket has its own format
         }
         if (!response.hasEntity()) {
             UnknownRoutes.explain(request, response.getStatus()).ifPresent(unknown -> {

@@ -1,0 +1,71 @@
+package org.quorate.storage.upload;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.spi.operation.OperationException;
+
+/** Writes the body of an upload to a file, and verifies it. */
+record Transfer(InputStream body, MessageDigest digest, Optional<String> checksum) {
+    private static final long MIB = 1 << 20;
+
+    /** Guests and the node's database often share the file system, so an upload leaves this much free, or 5% if that is less. */
+    private static final long RESERVE_BYTES = 256 * MIB;
+
+    /** Progress is logged and flushed in these steps, so that no long fsync delays the other users of the disk. */
+    private static final long STEP_BYTES = 128 * MIB;
+
+    private static final int BUFFER_BYTES = 256 * 1024;
+
+    void writeTo(Path file, Consumer<String> log) throws IOException {
+        long total = 0;
+        try (var channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            var out = new DigestOutputStream(Channels.newOutputStream(channel), digest);
+            var store = Files.getFileStore(file);
+            long reserve = Math.min(RESERVE_BYTES, store.getTotalSpace() / 20);
+            var buffer = new byte[BUFFER_BYTES];
+            for (int count = read(buffer); count > 0; count = read(buffer)) {
+                if (reserve > 0 && total % MIB == 0 && store.getUsableSpace() < reserve) {
+                    throw new IOException("the storage is almost full after " + total / MIB + " MiB");
+                }
+                out.write(buffer, 0, count);
+                total += count;
+                if (total % STEP_BYTES == 0) {
+                    channel.force(false);
+                    log.accept("received " + total / MIB + " MiB");
+                }
+            }
+        }
+        if (total == 0) {
+            throw refusal("the file is empty; send it over HTTPS, as with curl -F filename=@FILE");
+        }
+        var actual = HexFormat.of().formatHex(digest.digest());
+        log.accept("received " + total + " bytes with " + digest.getAlgorithm() + " " + actual);
+        if (!checksum.orElse(actual).equalsIgnoreCase(actual)) {
+            throw refusal("checksum mismatch: the file has " + actual + ", not " + checksum.orElseThrow()
+                    + "; download it again");
+        }
+    }
+
+    /** The server reports a broken body with unchecked exceptions, which are no fault of this node. */
+    private int read(byte[] buffer) {
+        try {
+            return body.readNBytes(buffer, 0, buffer.length);
+        } catch (IOException | RuntimeException e) {
+            throw refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static OperationException refusal(String message) {
+        return new OperationException(OperationException.Kind.INVALID, message);
+    }
+}
