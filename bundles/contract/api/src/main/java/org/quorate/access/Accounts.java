@@ -42,6 +42,16 @@ public interface Accounts {
      */
     String renewSecret(String token) throws AccessRefusedException, InterruptedException;
 
+    /** Returns the API tokens that have the grant {@code root-access}; see {@link Caller#may}. The default has none. */
+    default Set<String> rootTokens() {
+        return Set.of();
+    }
+
+    /** Gives or revokes the grant {@code root-access}. It lapses when the token's secret changes. The default refuses. */
+    default void setRootAccess(String token, boolean granted) throws AccessRefusedException, InterruptedException {
+        throw new AccessRefusedException("this implementation stores no grants");
+    }
+
     /** Returns whether the cluster can store a password for the user: only in realms of the types {@code pve} and {@code pam}. */
     boolean acceptsPassword(String user);
 

@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.group.ProcessGroups;
 import org.quorate.node.NodeHome;
 import org.quorate.spi.quorum.Abstention;
+import org.quorate.support.UpgradeMark;
 
 /**
  * The highest version of the tree that this node has ever had on disk, in {@code state/tree-version}: 8 bytes, little
@@ -81,6 +83,10 @@ public final class VersionMark {
     private long open() {
         try {
             Files.createDirectories(path.getParent());
+            if (Files.notExists(path)) {
+                new UpgradeMark(Objects.requireNonNull(path.getParent()))
+                        .set(); // no earlier release has used this data
+            }
             var opened = FileChannel.open(
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             file = opened;

@@ -6,29 +6,34 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.Caller;
 import org.quorate.access.Pool;
 import org.quorate.access.RootCaller;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.Storage;
 
-/** Looks up the members of pools. It does not filter by privilege: {@code Pool.Audit} shows all members of a pool. */
+/** Looks up the members of pools. {@code Pool.Audit} shows all members of a pool, except those on which {@code NoAccess} cancels it. */
 record PoolMembers(Inventory inventory) {
+    private static final String AUDIT = "Pool.Audit";
+
     /**
      * Lists the existing members as {@code /cluster/resources} does, but each storage only once.
      *
      * @param type {@code qemu}, {@code lxc} or {@code storage}; null for all
      */
-    List<ResourceReply> of(Pool pool, @Nullable String type) {
+    List<ResourceReply> of(Caller caller, Pool pool, @Nullable String type) {
         var members = new ArrayList<ResourceReply>();
         for (var guest : inventory.guests(new RootCaller())) {
-            if (pool.guests().contains(guest.id()) && (type == null || type.equals(guest.type()))) {
+            if (pool.guests().contains(guest.id())
+                    && caller.may(AUDIT, "/vms/" + guest.id())
+                    && (type == null || type.equals(guest.type()))) {
                 members.add(ResourceReply.GuestItem.of(guest));
             }
         }
         if (type == null || type.equals("storage")) {
             var remaining = new HashSet<>(pool.storages());
             for (var storage : inventory.storages(new RootCaller())) {
-                if (remaining.remove(storage.name())) {
+                if (remaining.remove(storage.name()) && caller.may(AUDIT, "/storage/" + storage.name())) {
                     members.add(ResourceReply.StorageItem.of(storage));
                 }
             }

@@ -94,7 +94,8 @@ public final class PoolOperations implements OperationProvider {
         var pool = PoolEdit.existing(accounts.present(), name.id());
         return PoolReply.of(
                 pool,
-                Optional.of(new PoolMembers(inventory).of(pool, filter.type().orElse(null))));
+                Optional.of(new PoolMembers(inventory)
+                        .of(caller, pool, filter.type().orElse(null))));
     }
 
     @Operation("Create an empty pool.")

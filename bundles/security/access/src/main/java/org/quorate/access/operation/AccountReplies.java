@@ -58,10 +58,18 @@ public final class AccountReplies {
     public record UserDetails(@Inline User user, List<String> groups, Map<String, Token> tokens) implements Reply {}
 
     /** The attributes of an API token. */
-    public record Token(Optional<Numeric> expire, Optional<Numeric> privsep, Optional<String> comment)
+    public record Token(
+            Optional<Numeric> expire,
+            Optional<Numeric> privsep,
+            Optional<String> comment,
+            @JsonName("root-access") Optional<Boolean> rootAccess)
             implements Reply {
-        static Token of(Map<String, String> fields) {
-            return new Token(number(fields, "expire"), number(fields, "privsep"), text(fields, "comment"));
+        static Token of(Map<String, String> fields, boolean granted) {
+            return new Token(
+                    number(fields, "expire"),
+                    number(fields, "privsep"),
+                    text(fields, "comment"),
+                    granted ? Optional.of(true) : Optional.empty());
         }
     }
 

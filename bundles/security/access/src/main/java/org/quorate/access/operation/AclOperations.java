@@ -83,7 +83,7 @@ public final class AclOperations implements OperationProvider {
 
     /** With a substitute privilege, the caller can only pass on what it has itself. */
     private void requireGrant(Caller caller, UserConfig file, String path, Set<String> roles, boolean propagates) {
-        if (caller.may(MODIFY, path)) {
+        if (new Rights(accounts, caller).mayEditAcl(path)) {
             return;
         }
         if (SUBSTITUTES.entrySet().stream()

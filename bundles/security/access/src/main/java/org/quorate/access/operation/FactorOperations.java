@@ -25,6 +25,7 @@ import org.quorate.spi.operation.ReadOnly;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 
@@ -50,7 +51,7 @@ public final class FactorOperations implements OperationProvider {
         this.factors = factors;
     }
 
-    @Operation("List the second factors of the caller and of the users that the caller manages.")
+    @Operation("List the second factors of the caller and of the users that the caller manages or audits.")
     @Route("GET /access/tfa")
     @Allowed(Allowed.USERS)
     public List<EnrolledUser> users(Caller caller) throws AccessRefusedException {
@@ -63,19 +64,17 @@ public final class FactorOperations implements OperationProvider {
     }
 
     private static boolean isVisible(Rights rights, UserConfig file, String user) {
-        try {
-            rights.requireSelfOrManage(file, user);
-            return true;
-        } catch (OperationException refused) {
-            return false;
-        }
+        return rights.is(user) || rights.mayRead(file, user);
     }
 
     @Operation("List the second factors of a user.")
     @Route("GET /access/tfa/{userid}")
     @Allowed(Allowed.USERS)
     public List<Factor> list(Caller caller, UserId user) throws AccessRefusedException {
-        new Rights(accounts, caller).requireSelfOrManage(accounts.present(), user.id());
+        var rights = new Rights(accounts, caller);
+        if (!rights.is(user.id())) {
+            rights.requireRead(accounts.present(), user.id());
+        }
         Edits.existing(accounts.present(), UserConfig.Kind.USER, user.id());
         var enrollment = factors.enrollments().get(user.id());
         return enrollment == null
@@ -98,6 +97,7 @@ public final class FactorOperations implements OperationProvider {
     @Route("POST /access/tfa/{userid}")
     @Command(value = "user tfa add {userid}", fixed = PASSWORD, prompted = "totp")
     @Allowed(Allowed.USERS)
+    @Unsupported("challenge")
     public CreatedFactor add(OperationContext context, UserId user, FactorFields given, Confirmation confirmation)
             throws AccessRefusedException, InterruptedException {
         authorize(context, user.id(), confirmation);
@@ -185,7 +185,9 @@ public final class FactorOperations implements OperationProvider {
     @Command("pveum user tfa unlock {userid}")
     @Allowed(Allowed.USERS)
     public boolean unlock(Caller caller, UserId user) throws AccessRefusedException, InterruptedException {
-        new Rights(accounts, caller).requireManage(accounts.present(), user.id());
+        var rights = new Rights(accounts, caller);
+        rights.requireManage(accounts.present(), user.id());
+        rights.requireControl(user.id());
         Edits.existing(accounts.present(), UserConfig.Kind.USER, user.id());
         return factors.unlock(user.id());
     }

@@ -12,15 +12,10 @@ public final class FactorReplies {
     private FactorReplies() {}
 
     /** A second factor without its secret. */
-    public record Factor(String id, String type, Optional<String> description, long created, boolean enable)
-            implements Reply {
+    public record Factor(String id, String type, String description, long created, boolean enable) implements Reply {
         static Factor of(SecondFactors.Factor factor) {
             return new Factor(
-                    factor.id(),
-                    factor.type(),
-                    Optional.of(factor.description()).filter(text -> !text.isEmpty()),
-                    factor.createdSeconds(),
-                    factor.enabled());
+                    factor.id(), factor.type(), factor.description(), factor.createdSeconds(), factor.enabled());
         }
     }
 

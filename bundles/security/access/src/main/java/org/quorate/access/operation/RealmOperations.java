@@ -30,6 +30,7 @@ import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
@@ -110,6 +111,7 @@ public final class RealmOperations implements OperationProvider {
     @Command(value = "realm add {realm}", prompted = "password")
     @Command(value = "pveum realm add {realm}", prompted = "password")
     @Allowed(value = ALLOCATE, path = PLACE)
+    @Unsupported("check-connection=0")
     public void add(
             Caller caller,
             RealmId name,
@@ -139,6 +141,7 @@ public final class RealmOperations implements OperationProvider {
     @Command(value = "realm set {realm}", prompted = "password")
     @Command(value = "pveum realm modify {realm}", prompted = "password")
     @Allowed(value = ALLOCATE, path = PLACE)
+    @Unsupported("check-connection=0")
     public void change(Caller caller, RealmId name, Settings settings, UpdateParameters update)
             throws InterruptedException {
         new Rights(accounts, caller).requireAuthenticate(name.id());

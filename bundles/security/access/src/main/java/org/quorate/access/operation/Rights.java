@@ -18,6 +18,7 @@ record Rights(Accounts accounts, Caller caller) {
     static final String GROUPS = "/access/groups";
 
     private static final String MODIFY = "User.Modify";
+    private static final String GRANT = "Permissions.Modify";
     private static final String AUDIT = "Sys.Audit";
 
     /** Changes {@code user.cfg} within the caller's own privileges. Only a rollback bypasses this method. */
@@ -75,6 +76,31 @@ record Rights(Accounts accounts, Caller caller) {
         accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse);
     }
 
+    /** Returns whether the ACL grants {@code Permissions.Modify}. To edit the ACL, a token needs no grant. */
+    boolean mayEditAcl(String path) {
+        return caller.may(GRANT, path)
+                || (isToken() && accounts.privileges(caller.getName(), path).containsKey(GRANT));
+    }
+
+    /** Refuses a token without the grant any influence on whether and how a root-equivalent user logs in. */
+    void requireControl(String user) {
+        if (isToken()
+                && !caller.isRootEquivalent()
+                && accounts.privileges(user, "/").containsKey(GRANT)) {
+            refuse(caller.getName() + " needs the grant root-access, because " + user + " is root-equivalent");
+        }
+    }
+
+    /** Requires the right to change a token that has or gets the grant. */
+    void requireGrant(String token, Optional<Boolean> wanted) {
+        if (wanted.orElse(false) && (isToken() || !caller.isRootEquivalent())) {
+            refuse("root-access is given only by a logged-in user with " + GRANT + " on /, never by a token");
+        }
+        if (isToken() && !caller.isRootEquivalent() && accounts.rootTokens().contains(token)) {
+            refuse(caller.getName() + " needs the grant root-access, because " + token + " has it");
+        }
+    }
+
     void requireSelfOrManage(UserConfig file, String user) {
         if (!is(user)) {
             requireManage(file, user);
@@ -93,8 +119,10 @@ record Rights(Accounts accounts, Caller caller) {
         var file = accounts.present();
         file.entries(UserConfig.Kind.USER).keySet().stream()
                 .filter(user -> UserConfig.realmOf(user).equals(realm))
-                .forEach(
-                        user -> accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse));
+                .forEach(user -> {
+                    accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse);
+                    requireControl(user);
+                });
     }
 
     /** Requires {@code User.Modify} on each group, or on all groups if none is named. */

@@ -3,6 +3,7 @@ package org.quorate.access.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -102,13 +103,14 @@ public final class RoleOperations implements OperationProvider {
     public void change(
             Caller caller,
             RoleId role,
-            @Field(WHAT) Privileges privs,
+            @Field(WHAT + "; if omitted, the role is unchanged") Optional<Privileges> privs,
             @Field("add to the existing privileges instead of replacing them") boolean append)
             throws AccessRefusedException, InterruptedException {
         new Rights(accounts, caller).change(present -> {
-            var next = new TreeSet<>(UserConfig.words(privs.text()));
+            var next =
+                    new TreeSet<>(UserConfig.words(privs.map(Privileges::text).orElse("")));
             var before = customPrivileges(present, role.id());
-            if (append) {
+            if (append || privs.isEmpty()) {
                 next.addAll(before);
             }
             return present.with(Kind.ROLE, role.id(), Map.of(PRIVILEGES, String.join(",", next)));

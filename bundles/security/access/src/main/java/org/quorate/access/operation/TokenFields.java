@@ -3,6 +3,7 @@ package org.quorate.access.operation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.spi.operation.Name;
 import org.quorate.spi.rest.Field;
 
 /** The parameters for the attributes of an API token. */
@@ -13,7 +14,11 @@ record TokenFields(
         @Field("limit the token to its own ACL entries; 0 gives it all privileges of its user")
         Optional<Boolean> privsep,
 
-        @Field(value = "comment", longest = 2048) Optional<String> comment) {
+        @Field(value = "comment", longest = 2048) Optional<String> comment,
+
+        @Name("root-access")
+        @Field("let the token be root-equivalent if it has Permissions.Modify on /; no token can give this grant")
+        Optional<Boolean> rootAccess) {
 
     /** Returns the previous fields with the given values applied. */
     Map<String, String> over(Map<String, String> before) {

@@ -21,6 +21,7 @@ import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.rest.Allowed;
 
 /** Manages the API tokens of a user. */
@@ -45,7 +46,7 @@ public final class TokenOperations implements OperationProvider {
         var start = user.id() + UserConfig.TOKEN;
         accounts.present().entries(Kind.TOKEN).forEach((id, fields) -> {
             if (id.startsWith(start)) {
-                tokens.add(new ListedToken(id.substring(start.length()), Token.of(fields)));
+                tokens.add(new ListedToken(id.substring(start.length()), describe(id, fields)));
             }
         });
         return tokens;
@@ -58,7 +59,7 @@ public final class TokenOperations implements OperationProvider {
     public Token show(Caller caller, TokenId token) {
         new Rights(accounts, caller)
                 .requireSelfOrManage(accounts.present(), token.user().id());
-        return Token.of(Edits.existing(accounts.present(), Kind.TOKEN, token.id()));
+        return describe(token.id(), Edits.existing(accounts.present(), Kind.TOKEN, token.id()));
     }
 
     @Operation("Create an API token, and show its secret once.")
@@ -73,6 +74,7 @@ public final class TokenOperations implements OperationProvider {
         var fields = given.over(Map.of("expire", "0", "privsep", "1"));
         rights.change(present -> {
             rights.requireIssue(present, id);
+            rights.requireGrant(id, given.rootAccess());
             Edits.existing(present, Kind.USER, token.user().id());
             if (present.entries(Kind.TOKEN).containsKey(id)) {
                 throw OperationException.invalid("tokenid", "already exists");
@@ -80,7 +82,9 @@ public final class TokenOperations implements OperationProvider {
             return present.with(Kind.TOKEN, id, fields);
         });
         try {
-            return new CreatedToken(id, Token.of(fields), accounts.renewSecret(id));
+            var secret = accounts.renewSecret(id);
+            applyGrant(id, given);
+            return new CreatedToken(id, describe(id, fields), secret);
         } catch (AccessRefusedException e) {
             accounts.change(present -> present.without(Kind.TOKEN, id));
             throw e;
@@ -92,15 +96,28 @@ public final class TokenOperations implements OperationProvider {
     @Command("user token set {userid} {tokenid}")
     @Command("pveum user token modify {userid} {tokenid}")
     @Allowed(Allowed.USERS)
+    @Unsupported("delete")
     public Token change(Caller caller, TokenId token, TokenFields given)
             throws AccessRefusedException, InterruptedException {
         var rights = new Rights(accounts, caller);
         var id = token.id();
         rights.change(present -> {
             rights.requireIssue(present, id);
+            rights.requireGrant(id, given.rootAccess());
             return present.with(Kind.TOKEN, id, given.over(Edits.existing(present, Kind.TOKEN, id)));
         });
-        return Token.of(Edits.existing(accounts.present(), Kind.TOKEN, id));
+        applyGrant(id, given);
+        return describe(id, Edits.existing(accounts.present(), Kind.TOKEN, id));
+    }
+
+    private void applyGrant(String id, TokenFields given) throws AccessRefusedException, InterruptedException {
+        if (given.rootAccess().isPresent()) {
+            accounts.setRootAccess(id, given.rootAccess().get());
+        }
+    }
+
+    private Token describe(String id, Map<String, String> fields) {
+        return Token.of(fields, accounts.rootTokens().contains(id));
     }
 
     @Operation("Delete an API token.")

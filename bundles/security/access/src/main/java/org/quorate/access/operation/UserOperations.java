@@ -70,7 +70,7 @@ public final class UserOperations implements OperationProvider {
         return users;
     }
 
-    private static ListedUser listed(UserConfig file, String id, User user, boolean full) {
+    private ListedUser listed(UserConfig file, String id, User user, boolean full) {
         if (!full) {
             return new ListedUser(id, user, Optional.empty(), Optional.empty());
         }
@@ -144,11 +144,13 @@ public final class UserOperations implements OperationProvider {
     }
 
     /** Returns the tokens of a user by name. */
-    private static Map<String, Token> tokensOf(UserConfig file, String user) {
+    private Map<String, Token> tokensOf(UserConfig file, String user) {
         var tokens = new TreeMap<String, Token>();
         file.entries(Kind.TOKEN).forEach((id, fields) -> {
             if (id.startsWith(user + UserConfig.TOKEN)) {
-                tokens.put(id.substring(user.length() + 1), Token.of(fields));
+                tokens.put(
+                        id.substring(user.length() + 1),
+                        Token.of(fields, accounts.rootTokens().contains(id)));
             }
         });
         return tokens;
@@ -169,6 +171,7 @@ public final class UserOperations implements OperationProvider {
         var rights = new Rights(accounts, caller);
         rights.change(present -> {
             rights.requireManage(present, user.id());
+            rights.requireControl(user.id());
             rights.requireGroups(groups.map(NameList::names).orElse(Set.of()));
             var before = Edits.existing(present, Kind.USER, user.id());
             var after = fields.over(before);

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -34,19 +35,22 @@ public final class AccountFiles implements Accounts {
     private final Realms realms;
     private final Passwords passwords;
     private final Secrets secrets;
+    private final RootGrants grants;
     private final Supplier<Set<String>> pluginPrivileges;
 
     /** Over the tree of this node. */
     @Activate
-    public AccountFiles(@Reference ClusterTree tree, @Reference PluginPrivileges plugins) {
-        this(tree, plugins::declared);
+    public AccountFiles(
+            @Reference ClusterTree tree, @Reference PluginPrivileges plugins, @Reference TokenUpgrade upgrade) {
+        this(tree, plugins::declared, upgrade.grants());
     }
 
     AccountFiles(ClusterTree tree) {
-        this(tree, Set::of);
+        this(tree, Set::of, new RootGrants(new TreeFiles(tree), () -> false));
     }
 
-    private AccountFiles(ClusterTree tree, Supplier<Set<String>> pluginPrivileges) {
+    AccountFiles(ClusterTree tree, Supplier<Set<String>> pluginPrivileges, RootGrants grants) {
+        this.grants = grants;
         this.pluginPrivileges = pluginPrivileges;
         this.tree = tree;
         this.files = new TreeFiles(tree);
@@ -85,6 +89,9 @@ public final class AccountFiles implements Accounts {
             var present = present();
             var next = change.of(present);
             if (next != present) {
+                if (grants.upgrading().getAsBoolean()) {
+                    grants.record(); // before the change can add a candidate
+                }
                 forget(present, next);
                 files.put(USERS, next.bytes());
             }
@@ -111,6 +118,7 @@ public final class AccountFiles implements Accounts {
         }
         for (var token : different(
                 before.entries(Kind.TOKEN).keySet(), after.entries(Kind.TOKEN).keySet())) {
+            grants.set(token, false);
             secrets.forget(token);
         }
     }
@@ -138,6 +146,24 @@ public final class AccountFiles implements Accounts {
     }
 
     @Override
+    public Set<String> rootTokens() {
+        return grants.valid().stream().map(RootGrants.Grant::token).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void setRootAccess(String token, boolean granted) throws AccessRefusedException, InterruptedException {
+        try (var _ = files.lock(LOCK, PATIENCE, RootGrants.FILE)) {
+            if (granted && secrets.of(token).findAny().isEmpty()) {
+                throw new AccessRefusedException(
+                        "token " + token + " has no secret in " + Secrets.FILE + "; create it again");
+            }
+            grants.set(token, granted);
+        } catch (TreeException e) {
+            throw new AccessRefusedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
     public boolean acceptsPassword(String user) {
         return realms.isLocal(user);
     }
@@ -158,6 +184,6 @@ public final class AccountFiles implements Accounts {
     public Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after) {
         return caller.isRoot()
                 ? Optional.empty()
-                : new Delegation(caller.getName(), permissions(before)).escalation(permissions(after));
+                : new Delegation(caller.getName(), permissions(before), rootTokens()).escalation(permissions(after));
     }
 }

@@ -18,11 +18,16 @@ import org.quorate.access.UserConfig;
  *
  * @param caller id of the user or token that makes the change
  * @param before the permissions before the change
+ * @param rootTokens the tokens with one of the {@link RootGrants}
  */
-record Delegation(String caller, Permissions before) {
-    private static final String GRANT = "Permissions.Modify";
+record Delegation(String caller, Permissions before, Set<String> rootTokens) {
+    static final String GRANT = "Permissions.Modify";
     private static final Pattern ADMINISTRATIVE =
             Pattern.compile("(?!Sys\\.Audit$)(Sys|User|Group|Realm|Permissions)\\..*");
+
+    Delegation(String caller, Permissions before) {
+        this(caller, before, Set.of());
+    }
 
     /** Returns an administrative privilege of the user that the caller lacks. */
     Optional<String> privilegeBeyond(String user) {
@@ -39,7 +44,11 @@ record Delegation(String caller, Permissions before) {
                         after.users().keySet().stream().sorted(),
                         after.tokens().keySet().stream().sorted())
                 .filter(principal -> isAffected(principal, after))
-                .flatMap(principal -> gain(principal, after).or(() -> loss(principal, after)).stream())
+                .flatMap(
+                        principal -> gain(principal, after)
+                                .or(() -> loss(principal, after))
+                                .or(() -> rootAccess(principal, after))
+                                .stream())
                 .findFirst();
     }
 
@@ -80,6 +89,25 @@ record Delegation(String caller, Permissions before) {
                                 && before.holds(principal, privilege, path)
                                 && !after.holds(principal, privilege, path))
                 .map(found -> principal + " would lose " + found + ", which " + caller + " lacks");
+    }
+
+    /**
+     * A token without the grant must not decide who is root-equivalent: it could log in as a user that it has created. Nor does it hand out
+     * {@code Sys.Modify} beyond its own, which allows privileged containers.
+     */
+    private Optional<String> rootAccess(String principal, Permissions after) {
+        return Stream.of(GRANT, "Sys.Modify")
+                .filter(_ -> lacksGrant(caller))
+                .filter(privilege ->
+                        privilege.equals(GRANT) ? !lacksGrant(principal) : !before.holds(caller, privilege, "/"))
+                .filter(privilege -> before.holds(principal, privilege, "/") != after.holds(principal, privilege, "/"))
+                .findFirst()
+                .map(privilege -> caller + " needs the grant root-access to change whether " + principal + " has "
+                        + privilege + " on /");
+    }
+
+    private boolean lacksGrant(String principal) {
+        return !UserConfig.userOf(principal).equals(principal) && !rootTokens.contains(principal);
     }
 
     private Optional<String> firstLacking(String principal, Permissions after, BiPredicate<String, String> counts) {

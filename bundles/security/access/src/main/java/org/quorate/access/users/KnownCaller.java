@@ -20,8 +20,8 @@ record KnownCaller(String user, String token, Permissions permissions, Credentia
     /** Something that the calling code has verified, such as an SSH key. */
     record External() implements Credential {}
 
-    /** The secret of an API token. */
-    record Secret(String value) implements Credential {
+    /** The secret of an API token, and whether it has one of the {@link RootGrants}. */
+    record Secret(String value, boolean granted) implements Credential {
         @Override
         public String toString() {
             return "secret";
@@ -39,11 +39,18 @@ record KnownCaller(String user, String token, Permissions permissions, Credentia
 
     @Override
     public boolean isRoot() {
-        return user.equals(UserConfig.ROOT) && !permissions.isSeparate(token);
+        return user.equals(UserConfig.ROOT) && !permissions.isSeparate(token) && !lacksGrant();
     }
 
     @Override
     public boolean may(String privilege, String path) {
-        return permissions.holds(token, privilege, path);
+        // Routes, servlets and plugins all use this privilege to mean "root-equivalent".
+        boolean isRootAccess =
+                privilege.equals(Delegation.GRANT) && UserConfig.normalize(path).equals("/");
+        return !(isRootAccess && lacksGrant()) && permissions.holds(token, privilege, path);
+    }
+
+    private boolean lacksGrant() {
+        return !token.equals(user) && !(credential instanceof Secret secret && secret.granted());
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.access.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
+import java.util.stream.Stream;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.tree.TreeException;
 
@@ -17,13 +18,16 @@ final class Secrets {
     }
 
     boolean isRight(String token, String secret) {
+        return of(token).anyMatch(known -> MessageDigest.isEqual(known.getBytes(UTF_8), secret.getBytes(UTF_8)));
+    }
+
+    Stream<String> of(String token) {
         var start = token + " ";
         return files.text(FILE)
                 .lines()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()).strip())
-                .anyMatch(known ->
-                        !known.isEmpty() && MessageDigest.isEqual(known.getBytes(UTF_8), secret.getBytes(UTF_8)));
+                .filter(known -> !known.isEmpty());
     }
 
     void set(String token, String secret) throws TreeException, InterruptedException {

@@ -45,6 +45,7 @@ public final class UserDirectory implements AccessControl {
     private final Passwords passwords;
     private final Realms realms;
     private final Secrets secrets;
+    private final RootGrants grants;
     private final TicketKeys keys;
     private final Attempts attempts = new Attempts();
     private final KnownOrigins origins;
@@ -54,8 +55,8 @@ public final class UserDirectory implements AccessControl {
 
     /** Over the tree of this node. */
     @Activate
-    public UserDirectory(@Reference ClusterTree tree, @Reference TicketKeys keys) {
-        this(tree, InstantSource.system(), keys);
+    public UserDirectory(@Reference ClusterTree tree, @Reference TicketKeys keys, @Reference TokenUpgrade upgrade) {
+        this(tree, InstantSource.system(), keys, upgrade.grants());
     }
 
     UserDirectory(ClusterTree tree) {
@@ -63,10 +64,11 @@ public final class UserDirectory implements AccessControl {
     }
 
     UserDirectory(ClusterTree tree, InstantSource clock) {
-        this(tree, clock, new TicketKeys(tree));
+        this(tree, clock, new TicketKeys(tree), new RootGrants(new TreeFiles(tree), () -> false));
     }
 
-    private UserDirectory(ClusterTree tree, InstantSource clock, TicketKeys keys) {
+    private UserDirectory(ClusterTree tree, InstantSource clock, TicketKeys keys, RootGrants grants) {
+        this.grants = grants;
         this.tree = tree;
         this.clock = clock;
         var files = new TreeFiles(tree);
@@ -284,7 +286,7 @@ public final class UserDirectory implements AccessControl {
             throw new AccessRefusedException(caller.getName() + " was not authenticated by this service");
         }
         return switch (known.credential()) {
-            case KnownCaller.Secret(var secret) -> ofToken(known.token() + "=" + secret);
+            case KnownCaller.Secret(var secret, var _) -> ofToken(known.token() + "=" + secret);
             case KnownCaller.External _ -> ofUser(known.user());
             case KnownCaller.Password password -> {
                 var current = active(known.user(), password);
@@ -316,7 +318,11 @@ public final class UserDirectory implements AccessControl {
                     && entry.isActive(now.getEpochSecond())
                     && isActive(parts.group(2), now)
                     && secrets.isRight(id, parts.group(3))) {
-                return new KnownCaller(parts.group(2), id, current, new KnownCaller.Secret(parts.group(3)));
+                return new KnownCaller(
+                        parts.group(2),
+                        id,
+                        current,
+                        new KnownCaller.Secret(parts.group(3), grants.has(id, parts.group(3))));
             }
         }
         throw new AccessRefusedException("invalid token");

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class AccountCommandsTest {
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
                     case "present" -> file;
                     case "change" -> file = ((Accounts.Change) arguments[0]).of(file);
+                    case "rootTokens" -> Set.of();
                     case "knownRoles" -> Map.of();
                     case "acceptsPassword" -> true;
                     case "privileges" -> Map.of("/of/" + arguments[0], Map.of());
