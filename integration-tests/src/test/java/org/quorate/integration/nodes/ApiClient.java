@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
@@ -79,6 +80,15 @@ final class ApiClient implements AutoCloseable {
             request.headers(headers);
         }
         return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    WebSocket webSocket(String path, String origin, WebSocket.Listener listener) {
+        var builder = client.newWebSocketBuilder().subprotocols("binary").header("Origin", origin);
+        for (int i = 0; i < headers.length; i += 2) {
+            builder.header(headers[i], headers[i + 1]);
+        }
+        return builder.buildAsync(URI.create(server.replace("https", "wss") + "/api2/json/" + path), listener)
+                .join();
     }
 
     /** Requests any path of the server, with only these headers. */

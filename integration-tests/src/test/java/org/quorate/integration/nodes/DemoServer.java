@@ -11,13 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The REST API of a demo with the one node {@code n1}, found from the demo's output. */
+/** The REST API of a demo's node {@code n1}, found from the demo's output. */
 record DemoServer(Path folder, String host, String port, String password, Path authority) {
     private static final Pattern SERVER = Pattern.compile("https://(127\\.0\\.0\\.1):([0-9]+)/api2/json");
     private static final Program PROGRAM = Program.ofDistribution();
 
     static DemoServer start(Path folder, String... options) throws IOException, InterruptedException {
-        var words = new ArrayList<>(List.of("demo", "--dir", folder.toString(), "--nodes", "1", "--detach"));
+        return start(folder, 1, options);
+    }
+
+    static DemoServer start(Path folder, int nodes, String... options) throws IOException, InterruptedException {
+        var words = new ArrayList<>(
+                List.of("demo", "--dir", folder.toString(), "--nodes", Integer.toString(nodes), "--detach"));
         words.addAll(List.of(options));
         var started = PROGRAM.run(words.toArray(String[]::new));
         assertThat(started.exitCode()).as(started.toString()).isZero();

@@ -65,13 +65,39 @@ class RollingUpgradeTest {
             machines.join(2);
             machines.join(3);
             machines.shell(1, "ha:add ocf:web agent=test:File");
+            machines.shell(1, "tree:mkdir priv");
+            createRootToken(machines, "first");
             checkCluster(machines, services, "released");
 
             // The lowest node is the HA master, so this order has a master of each release over nodes of the other.
             for (int node : List.of(2, 1, 3)) {
                 upgradeWhileWriting(machines, node, node % NODES.size() + 1);
                 checkCluster(machines, services, "upgraded" + node);
+                checkRootAccess(machines, node);
             }
+        }
+    }
+
+    private static void createRootToken(BareMachines machines, String secret) throws Exception {
+        assertThat(machines.shell(
+                        1,
+                        "tree:put user.cfg 'token:root@pam!ci:0:0::'; tree:put priv/token.cfg 'root@pam!ci " + secret
+                                + "'"))
+                .isEmpty();
+    }
+
+    /** Only the first upgrade, that of n2, gives the grant. */
+    private static void checkRootAccess(BareMachines machines, int upgraded) throws Exception {
+        var token = machines.shell(upgraded, "json (user:token show root@pam ci)");
+        assertThat(token).contains("privsep");
+        assertThat(token.contains("root-access")).as(token).isEqualTo(upgraded == 2);
+        if (upgraded == 2) {
+            Await.match(
+                    "root@pam!ci has kept its root access",
+                    () -> Program.ofDistribution()
+                            .run("doctor", "--home", machines.home(2).toString())
+                            .output());
+            createRootToken(machines, "second");
         }
     }
 
