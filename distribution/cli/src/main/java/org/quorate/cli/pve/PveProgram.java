@@ -13,7 +13,7 @@ public final class PveProgram {
     public static boolean isUnsupported(String program, String verb) {
         var verbs = switch (program) {
             case "qm" ->
-                "agent cleanup clone cloudinit delsnapshot disk guest import importdisk importovf listsnapshot monitor move-disk"
+                "cleanup clone delsnapshot disk import importdisk importovf listsnapshot monitor move-disk"
                         + " move_disk mtunnel nbdstop remote-migrate rescan resize rollback sendkey showcmd snapshot template unlink vncproxy wait";
             case "pct" ->
                 "clone cpusets delsnapshot df fsck fstrim listsnapshot mount move-volume move_volume pull push remote-migrate"

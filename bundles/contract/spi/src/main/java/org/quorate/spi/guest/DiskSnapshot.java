@@ -3,6 +3,7 @@ package org.quorate.spi.guest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
@@ -20,6 +21,11 @@ public interface DiskSnapshot extends Closeable {
 
     /** Returns the blocks that were written since the mark that the caller gave; empty if they are not known. */
     Optional<BitSet> changes(String key) throws IOException;
+
+    /** Returns lines for the task's log, such as whether the guest's file systems were frozen. The default has none. */
+    default List<String> notes() {
+        return List.of();
+    }
 
     /** Fails unless everything that was read so far shows the point in time of the snapshot. */
     void verify() throws IOException, InterruptedException;

@@ -91,6 +91,14 @@ public interface GuestRuntime {
                 GuestException.Kind.UNSUPPORTED, "guest " + guest.id() + ": its runtime cannot resize " + key);
     }
 
+    /** Returns the name of the hardware layout that a copy of this guest must keep; empty if it has none yet, which is the default. */
+    default Optional<String> layout(GuestSpec guest) throws GuestException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /** Gives a new guest the {@link #layout} of its original. The default does nothing. */
+    default void adoptLayout(GuestSpec guest, String layout) throws GuestException, InterruptedException {}
+
     /** Starts a stopped guest and returns once it runs. Nothing remains if this fails. */
     void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException;
 

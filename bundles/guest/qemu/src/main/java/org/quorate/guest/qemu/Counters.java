@@ -13,10 +13,9 @@ import org.quorate.guest.GuestActivity;
 
 /** Measures a VM. */
 final class Counters {
-    /** For each of three steps, which together must take less than five seconds. */
-    private static final Duration TIMEOUT = Duration.ofMillis(1500);
+    /** For each of four steps, which together must take less than five seconds. */
+    private static final Duration TIMEOUT = Duration.ofMillis(1200);
 
-    private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*([0-9]+) kB");
     private static final Pattern TAP = Pattern.compile("^tap,id=tap-net[0-9]+,ifname=([^,]+)");
 
     private Counters() {}
@@ -29,9 +28,6 @@ final class Counters {
                         "uptime",
                         Math.max(0, Duration.between(start, Instant.now()).toSeconds())));
         info.totalCpuDuration().ifPresent(time -> counters.put("cputime", time.toNanos()));
-        RESIDENT.matcher(process.read("status"))
-                .results()
-                .forEach(match -> counters.put("mem", Long.parseLong(match.group(1)) * 1024));
         var taps = process.arguments().stream()
                 .flatMap(argument -> TAP.matcher(argument).results())
                 .map(match -> match.group(1))
@@ -45,9 +41,11 @@ final class Counters {
                 counters.merge("diskread", statistics.getJsonNumber("rd_bytes").longValue(), Long::sum);
                 counters.merge("diskwrite", statistics.getJsonNumber("wr_bytes").longValue(), Long::sum);
             }
+            MemoryUse.reported(qmp, process).ifPresent(bytes -> counters.put("mem", bytes));
         } catch (IOException _) {
             // A VM whose storage hangs still has a process, and the state reports that it does not respond.
         }
+        counters.computeIfAbsent("mem", _ -> MemoryUse.resident(process));
         return new GuestActivity(process.pid(), state, counters);
     }
 

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /** Finds the files of OVMF in the first directory that has them. */
 record FirmwareFiles(List<Path> directories) {
     /** The directories of Debian's and of Proxmox VE's package. */
-    static final FirmwareFiles INSTALLED =
-            new FirmwareFiles(List.of(Path.of("/usr/share/OVMF"), Path.of("/usr/share/pve-edk2-firmware")));
+    static final FirmwareFiles INSTALLED = new FirmwareFiles(
+            List.of(Path.of("/usr/share/OVMF"), Path.of("/usr/share/AAVMF"), Path.of("/usr/share/pve-edk2-firmware")));
 
     Path find(String name) throws IOException {
         return find(name, OptionalLong.empty());
@@ -28,11 +28,14 @@ record FirmwareFiles(List<Path> directories) {
                 .filter(Files::isReadable)
                 .toList();
         if (files.isEmpty()) {
-            throw new IOException("the UEFI firmware " + name + " is not in "
-                    + directories.stream().map(Path::toString).collect(Collectors.joining(" or "))
-                    + (name.contains("_4M")
-                            ? "; install the package ovmf"
-                            : "; install a package with 2 MiB firmware, or create a new EFI disk with efitype=4m"));
+            throw new IOException(
+                    "the UEFI firmware " + name + " is not in "
+                            + directories.stream().map(Path::toString).collect(Collectors.joining(" or "))
+                            + (name.startsWith("AAVMF")
+                                    ? "; install the package qemu-efi-aarch64"
+                                    : name.contains("_4M")
+                                            ? "; install the package ovmf"
+                                            : "; install a package with 2 MiB firmware, or create a new EFI disk with efitype=4m"));
         }
         for (var file : files) {
             if (bytes.isEmpty() || Files.size(file) == bytes.getAsLong()) {

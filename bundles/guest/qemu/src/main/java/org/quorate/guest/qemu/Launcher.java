@@ -22,9 +22,11 @@ import org.quorate.guest.qemu.config.Host;
 import org.quorate.guest.qemu.config.Host.Tap;
 import org.quorate.guest.qemu.config.Layout;
 import org.quorate.guest.qemu.config.Nic;
+import org.quorate.guest.qemu.config.Tpm;
 import org.quorate.guest.qemu.config.Version;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.pve.edit.GuestFirewall;
+import org.quorate.storage.Volume;
 
 /** Performs one launch in an empty directory. The guest executes nothing until its NICs are connected. The caller cleans up. */
 record Launcher(
@@ -55,18 +57,25 @@ record Launcher(
         firewall.attach(guest.id(), firewallPorts(config.nics(), host.taps()));
         Files.writeString(files.layout(), layout.id() + "\n");
         Files.createFile(files.incomplete());
+        if (config.freezable()) {
+            Files.createFile(files.freezable());
+        }
+        if (config.tpm().isPresent()) {
+            new TpmEmulator(files)
+                    .start(guest.id(), config.tpm().get(), volume(Tpm.KEY), launch.mode() == Launch.Mode.INCOMING);
+        }
         try {
-            Program.QEMU
-                    .runMachine(guest.id(), arguments(host), TIMEOUT)
+            Program.emulator(config)
+                    .runDaemon("vm-" + guest.id(), arguments(host), TIMEOUT)
                     .lines()
                     .forEach(log);
         } catch (IOException e) {
             throw new IOException((e.getMessage() + " " + files.lastMessages().replace("\n", "; ")).strip(), e);
         }
         files.lastMessages().lines().forEach(log);
-        if (MachineProcess.find(files.pid()).isEmpty()) {
-            throw new IOException("QEMU exited at once. " + files.lastMessages());
-        }
+        var process = MachineProcess.find(files.pid())
+                .orElseThrow(() -> new IOException("QEMU exited at once. " + files.lastMessages()));
+        CpuScope.apply(guest.id(), config.share(), process, log);
         for (var nic : config.nics()) {
             taps.connect(nic, Objects.requireNonNull(host.taps().get(nic.key())));
         }
@@ -75,6 +84,9 @@ record Launcher(
                 if (nic.linkDown()) {
                     qmp.execute("set_link", Map.of("name", nic.key(), "up", false));
                 }
+            }
+            if (config.balloon()) {
+                MemoryUse.enableReports(qmp);
             }
             Files.delete(files.incomplete());
             if (launch.mode() == Launch.Mode.RUNNING && !config.frozen()) {
@@ -86,26 +98,32 @@ record Launcher(
     private Map<String, Host.Backing> inspectVolumes() throws IOException {
         var backings = new HashMap<String, Host.Backing>();
         for (var key : config.volumeKeys()) {
-            var volume = guest.volumes().get(key);
-            if (volume == null) {
-                throw new IOException(key + ": the volume is not active; check its storage");
-            }
-            backings.put(key, Images.inspect(key, volume));
+            backings.put(key, Images.inspect(key, volume(key)));
         }
         return backings;
     }
 
+    private Volume volume(String key) throws IOException {
+        var volume = guest.volumes().get(key);
+        if (volume == null) {
+            throw new IOException(key + ": the volume is not active; check its storage");
+        }
+        return volume;
+    }
+
     private Optional<String> machine(Layout layout) throws IOException, InterruptedException {
-        var pinned = config.pinnedVersion();
-        if (launch.hardware().isPresent() || layout != Layout.PROXMOX || pinned.isEmpty()) {
+        var pinned = config.machineVersion().or(() -> config.pinnedVersion().filter(_ -> layout == Layout.PROXMOX));
+        if (launch.hardware().isPresent() || pinned.isEmpty()) {
             return launch.hardware().map(Hardware::machine);
         }
-        if (Version.parse(Machines.qemuVersion()).orElseThrow().isBefore(pinned.get())) {
-            log.accept("the VM was created with QEMU " + pinned.get()
-                    + ", which is newer than this node's; Windows may detect its devices again");
-            return Optional.empty();
+        var installed = Version.parse(Machines.qemuVersion()).orElseThrow();
+        if (installed.isBefore(pinned.get())) {
+            log.accept(
+                    "machine: the VM asks for QEMU " + pinned.get() + ", which is newer than this node's, and runs as "
+                            + config.machine(installed) + "; Windows may detect its devices again");
+            return Optional.of(config.machine(installed));
         }
-        return pinned.map(config::machine);
+        return config.machineVersion().isPresent() ? Optional.empty() : pinned.map(config::machine);
     }
 
     /** Prepares the variables, and returns the file with the code. */

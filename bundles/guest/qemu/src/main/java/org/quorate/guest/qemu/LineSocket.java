@@ -24,25 +24,40 @@ final class LineSocket implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 8 << 20;
     private static final long RETRY_MILLIS = 10;
 
+    /** Reports a line beyond the limit. Its beginning has been discarded. */
+    static final class TooLongException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException(String message) {
+            super(message);
+        }
+    }
+
+    private final int maxLineBytes;
     private final Path path;
     private final SocketChannel channel;
     private final Selector selector;
     private final ByteBuffer input = ByteBuffer.allocate(8192).flip();
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    private LineSocket(Path path, SocketChannel channel, Selector selector) {
+    private LineSocket(Path path, SocketChannel channel, Selector selector, int maxLineBytes) {
+        this.maxLineBytes = maxLineBytes;
         this.path = path;
         this.channel = channel;
         this.selector = selector;
     }
 
     static LineSocket connect(Path path, long deadline) throws IOException, InterruptedException {
+        return connect(path, deadline, MAX_LINE_BYTES);
+    }
+
+    static LineSocket connect(Path path, long deadline, int maxLineBytes) throws IOException, InterruptedException {
         while (true) {
             var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
             try {
                 channel.configureBlocking(false);
                 channel.connect(UnixDomainSocketAddress.of(path));
-                return new LineSocket(path, channel, Selector.open());
+                return new LineSocket(path, channel, Selector.open(), maxLineBytes);
             } catch (IOException e) {
                 channel.close();
                 // A full backlog has no exception class of its own.
@@ -76,8 +91,9 @@ final class LineSocket implements AutoCloseable {
                 }
                 line.write(next);
             }
-            if (line.size() > MAX_LINE_BYTES) {
-                throw new IOException(path + " sent a line of more than " + MAX_LINE_BYTES + " bytes");
+            if (line.size() > maxLineBytes) {
+                line.reset();
+                throw new TooLongException(path + " sent a line of more than " + maxLineBytes + " bytes");
             }
             int count;
             try {

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Locale;
 import org.quorate.guest.qemu.config.Host;
+import org.quorate.guest.qemu.config.Tpm;
 
 /**
  * Locates the files of one VM's process.
@@ -51,6 +52,21 @@ public record MachineFiles(Path directory) {
         return directory.resolve(Host.DISPLAY);
     }
 
+    /** Returns the symbolic link to the volume of the TPM, if the VM has one. */
+    public Path tpmState() {
+        return directory.resolve(Tpm.KEY);
+    }
+
+    /** Returns the file that exists if snapshots are to freeze the guest's file systems. */
+    Path freezable() {
+        return directory.resolve("freezable");
+    }
+
+    /** Returns the file that exists while a snapshot may have frozen them. */
+    Path frozen() {
+        return directory.resolve("frozen");
+    }
+
     /** Returns the end of QEMU's error messages; empty text if there are none. */
     public String lastMessages() {
         try (var input = Files.newInputStream(log())) {
@@ -77,6 +93,10 @@ public record MachineFiles(Path directory) {
     }
 
     void delete() throws IOException {
+        deleteTree(directory);
+    }
+
+    static void deleteTree(Path directory) throws IOException {
         try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

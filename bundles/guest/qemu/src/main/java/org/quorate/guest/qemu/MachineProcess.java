@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The QEMU process of a VM. It is identified by the PID file in its arguments, because a process ID can be reused. */
+/** The QEMU or swtpm process of a VM. It is identified by the PID file in its arguments, because a process ID can be reused. */
 record MachineProcess(ProcessHandle handle, List<String> arguments) {
     private static final long POLL_MILLIS = 20;
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(10);
@@ -45,12 +45,12 @@ record MachineProcess(ProcessHandle handle, List<String> arguments) {
     }
 
     private boolean wrote(Path pidFile) {
-        int option = arguments.indexOf("-pidfile");
+        int option = arguments.indexOf(arguments.contains("-pidfile") ? "-pidfile" : "--pid");
         try {
             // The node's home may be reached by another path than at the launch.
             return option >= 0
                     && option + 1 < arguments.size()
-                    && Files.isSameFile(Path.of(arguments.get(option + 1)), pidFile);
+                    && Files.isSameFile(Path.of(arguments.get(option + 1).replaceFirst("^file=", "")), pidFile);
         } catch (IOException | InvalidPathException _) {
             return false;
         }

@@ -31,6 +31,7 @@ import org.quorate.filter.Firewall;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.cloudinit.InstanceIds;
 import org.quorate.guest.qemu.config.CommandLine;
 import org.quorate.guest.qemu.config.Layout;
 import org.quorate.guest.qemu.config.VmConfig;
@@ -193,14 +194,19 @@ public final class Machines {
                             .map(problem -> problem.getKey() + ": " + problem.getValue())
                             .collect(Collectors.joining(". ", "VM " + id + " cannot start: ", "")));
         }
-        if (Program.QEMU.locate().isEmpty()) {
-            throw new GuestException(Kind.UNSUPPORTED, "VM " + id + " cannot start: " + Program.QEMU.missing());
+        var emulator = Program.emulator(config);
+        if (emulator.locate().isEmpty()) {
+            throw new GuestException(Kind.UNSUPPORTED, "VM " + id + " cannot start: " + emulator.missing());
         }
         try {
             requireStopped(id);
             var chosen = accelerator(config, launch, log);
             var layout = chooseLayout(guest, launch, log);
             stop(id);
+            config.notes().forEach(log);
+            if (config.cloudInitDrive().isPresent() && launch.mode() != Launch.Mode.INCOMING) {
+                new CloudInitDrive(guest, config).write(instanceIds(), log);
+            }
             try {
                 files(id).create();
                 new Launcher(guest, config, launch, files(id), taps, new GuestFirewall(firewall, tree), log)
@@ -220,11 +226,23 @@ public final class Machines {
         if (!inNode) {
             return incoming.orElse(Layout.PROXMOX);
         }
+        return layouts().forLaunch(guest, incoming, log);
+    }
+
+    Layouts layouts() throws IOException {
+        return new Layouts(requireTree(), events);
+    }
+
+    InstanceIds instanceIds() throws IOException {
+        return new InstanceIds(inNode ? requireTree() : null);
+    }
+
+    private ClusterTree requireTree() throws IOException {
         var files = tree;
         if (files == null) {
             throw new IOException("the cluster file system is not available; try again");
         }
-        return new Layouts(files, events).forLaunch(guest, incoming, log);
+        return files;
     }
 
     private void requireStopped(long id) throws GuestException, IOException {
@@ -279,12 +297,26 @@ public final class Machines {
         }
     }
 
+    /** Stops a VM that continues on another node. Its swtpm is killed, because an orderly exit could write to a shared volume. */
+    public void discardCopy(long id) throws GuestException, InterruptedException {
+        try {
+            new TpmEmulator(files(id)).process().ifPresent(tpm -> tpm.handle().destroyForcibly());
+        } catch (IOException e) {
+            throw failed(id, "cannot stop its TPM", e);
+        }
+        stop(id);
+    }
+
     /** Ends the process of a VM, if it has one, and deletes its files. Needs no monitor. */
     public void stop(long id) throws GuestException, InterruptedException {
         try {
             var process = MachineProcess.find(files(id).pid());
             if (process.isPresent()) {
                 process.get().terminate();
+            }
+            var tpm = new TpmEmulator(files(id)).process();
+            if (tpm.isPresent()) {
+                tpm.get().terminate();
             }
             files(id).delete();
         } catch (IOException e) {
@@ -306,7 +338,7 @@ public final class Machines {
                 .toList();
     }
 
-    static GuestException failed(long id, String action, IOException cause) {
+    static GuestException failed(long id, String action, Exception cause) {
         var problem = cause instanceof FileSystemException ? cause.toString() : cause.getMessage();
         return new GuestException(Kind.FAILED, "VM " + id + ": " + action + ": " + problem, cause);
     }

@@ -11,15 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.support.ProgramCall;
 import org.quorate.support.Programs;
 
 /** Runs a program of this machine without a shell, and without the node's environment, descriptors or working directory. */
 record Program(String name, String debianPackage) {
     static final Program QEMU = new Program("qemu-system-x86_64", "qemu-system-x86");
+    static final Program QEMU_ARM = new Program("qemu-system-aarch64", "qemu-system-arm");
     static final Program QEMU_IMG = new Program("qemu-img", "qemu-utils");
     static final Program IP = new Program("ip", "iproute2");
     static final Program BRIDGE = new Program("bridge", "iproute2");
+
+    static Program emulator(VmConfig config) {
+        return config.arm() ? QEMU_ARM : QEMU;
+    }
 
     Optional<Path> locate() {
         return Programs.find(
@@ -51,14 +57,14 @@ record Program(String name, String debianPackage) {
         return checked(result.status(), result.output());
     }
 
-    /** As {@link #run(List, Duration)}, for a program that leaves the process of a VM behind. */
-    String runMachine(long id, List<String> arguments, Duration timeout) throws IOException, InterruptedException {
+    /** As {@link #run(List, Duration)}, for a program that leaves a process of a VM behind. */
+    String runDaemon(String scope, List<String> arguments, Duration timeout) throws IOException, InterruptedException {
         // The VM may still write to its output when a pipe would already be closed.
         var output = Files.createTempFile("quorate-qemu", ".out");
         try {
             var result = prepare(arguments)
                     .output(Redirect.to(output.toFile()))
-                    .inScope("vm-" + id, "machine.slice")
+                    .inScope(scope, "machine.slice")
                     .run(timeout);
             return checked(result.status(), new String(Files.readAllBytes(output), UTF_8));
         } finally {

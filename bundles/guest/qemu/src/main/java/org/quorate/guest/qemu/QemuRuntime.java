@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +21,13 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
 import org.quorate.guest.qemu.config.Firmware;
+import org.quorate.guest.qemu.config.Layout;
+import org.quorate.guest.qemu.config.Tpm;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.guest.qemu.replication.Exports;
 import org.quorate.guest.qemu.replication.Overlays;
 import org.quorate.spi.guest.GuestRuntime;
+import org.quorate.tree.TreeException;
 
 /** Runs the guests of type {@code qemu}. Keeps no state of its own. */
 @Component(property = GuestRuntime.TYPE + "=qemu")
@@ -86,6 +90,13 @@ public final class QemuRuntime implements GuestRuntime {
     public void initialize(GuestSpec guest, String key, Consumer<String> log)
             throws GuestException, InterruptedException {
         var volume = guest.volumes().get(key);
+        if (key.equals(Tpm.KEY) && volume != null) {
+            try {
+                TpmEmulator.check(volume);
+            } catch (IOException e) {
+                throw Machines.failed(guest.id(), "cannot create its TPM", e);
+            }
+        }
         if (!key.equals(Firmware.KEY) || volume == null) {
             return;
         }
@@ -119,6 +130,25 @@ public final class QemuRuntime implements GuestRuntime {
     }
 
     @Override
+    public Optional<String> layout(GuestSpec guest) throws GuestException, InterruptedException {
+        try {
+            return machines.layouts().find(guest).map(Layout::id);
+        } catch (TreeException | IOException e) {
+            throw Machines.failed(guest.id(), "cannot read its hardware layout", e);
+        }
+    }
+
+    @Override
+    public void adoptLayout(GuestSpec guest, String layout) throws GuestException, InterruptedException {
+        try {
+            var known = Layout.of(layout).orElseThrow(() -> new IOException("it is unknown; upgrade this node"));
+            machines.layouts().write(guest.id(), guest.settings(), known);
+        } catch (TreeException | IOException e) {
+            throw Machines.failed(guest.id(), "cannot record its hardware layout", e);
+        }
+    }
+
+    @Override
     public void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException {
         machines.launch(guest, Launch.running(), log);
     }
@@ -129,12 +159,10 @@ public final class QemuRuntime implements GuestRuntime {
         var process = process(id);
         if (process.isPresent()) {
             var limit = timeout.compareTo(MIN_MONITOR_TIMEOUT) < 0 ? MIN_MONITOR_TIMEOUT : timeout;
-            try (var qmp = Qmp.connect(machines.files(id).monitor(Monitor.CONTROL), limit)) {
-                if (!qmp.status().equals("running")) {
-                    // A paused guest cannot react, and resuming it could run the copy that a migration left behind.
+            try {
+                if (!requestShutdown(machines.files(id), limit)) {
                     return false;
                 }
-                qmp.execute("system_powerdown");
             } catch (IOException _) {
                 // QEMU is exiting or hangs; the wait distinguishes the two.
             }
@@ -143,6 +171,26 @@ public final class QemuRuntime implements GuestRuntime {
             }
         }
         machines.stop(id);
+        return true;
+    }
+
+    /** Asks the guest agent, or else presses the power button. Returns false if the guest does not execute. */
+    private static boolean requestShutdown(MachineFiles files, Duration limit)
+            throws IOException, InterruptedException {
+        try (var qmp = Qmp.connect(files.monitor(Monitor.CONTROL), limit)) {
+            if (!qmp.status().equals("running")) {
+                // A paused guest cannot react, and resuming it could run the copy that a migration left behind.
+                return false;
+            }
+        }
+        var wait = Collections.min(List.of(Agent.PING_TIMEOUT, limit.dividedBy(4)));
+        try (var agent = Agent.connect(files, wait)) {
+            agent.trigger("shutdown", wait);
+        } catch (IOException _) {
+            try (var qmp = Qmp.connect(files.monitor(Monitor.CONTROL), limit)) {
+                qmp.execute("system_powerdown");
+            }
+        }
         return true;
     }
 
@@ -179,7 +227,11 @@ public final class QemuRuntime implements GuestRuntime {
     @Override
     public boolean changeMedium(GuestSpec guest, String key) throws GuestException, InterruptedException {
         var process = process(guest.id());
-        if (process.isEmpty() || new VmConfig(guest).problems().containsKey(key)) {
+        var config = new VmConfig(guest);
+        // A cloud-init volume is empty until the next start.
+        if (process.isEmpty()
+                || config.problems().containsKey(key)
+                || config.cloudInitDrive().equals(Optional.of(key))) {
             return false;
         }
         try (var qmp = machines.monitor(guest.id())) {

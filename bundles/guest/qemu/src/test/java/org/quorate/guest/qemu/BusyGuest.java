@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import org.quorate.storage.Volume;
 
 /** Boot sectors that keep incrementing the first word of the eight pages from address 0x8000. */
@@ -52,6 +53,7 @@ enum BusyGuest {
 
     static Volume empty(Path file, String format, long bytes) throws IOException, InterruptedException {
         Program.QEMU_IMG.run(List.of("create", "-f", format, file.toString(), Long.toString(bytes)), TIMEOUT);
-        return TinyGuest.volume(file, format);
+        return new Volume(
+                "test:" + file.getFileName(), file, format, "images", bytes, OptionalLong.of(TinyGuest.ID), false);
     }
 }

@@ -80,7 +80,7 @@ class QemuRuntimeTest {
         assertThat(activity.state()).isEqualTo("running");
         assertThat(activity.counters()).containsKeys("uptime", "cputime", "netin", "netout", "diskwrite");
         assertThat(activity.counters().get("diskread")).isPositive();
-        assertThat(activity.counters().get("mem")).isPositive();
+        assertThat(activity.counters().get("mem")).isBetween(1L, 16L << 20);
         assertThat(ProcessHandle.current().descendants()).noneMatch(child -> child.pid() == activity.pid());
 
         successor.pause(ID, true);
@@ -257,6 +257,48 @@ class QemuRuntimeTest {
         assertThat(Files.mismatch(template, directory.resolve("efi")))
                 .as("the offset of the first variable that the firmware stored")
                 .isNotNegative();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pc-q35-99.0+pve1,ich9-intel-hda,i6300esb", "pc-i440fx-99.0,AC97,ib700"})
+    void startsWithThePeripheralsAndReportsWhatItOmits(String machine, String sound, String watchdog) throws Exception {
+        runtime.start(counter("""
+                machine: %s
+                audio0: device=%s
+                watchdog: %s,action=poweroff
+                rng0: source=/dev/urandom
+                vga: qxl,memory=32
+                usb0: spice,usb3=1
+                agent: 1
+                cpuunits: 1000
+                vcpus: 0
+                hookscript: local:snippets/hook""".formatted(machine, sound, watchdog)), log::add);
+        TinyGuest.awaitTick(machines);
+
+        assertThat(TinyGuest.human(machines, "info qtree")).contains(sound, watchdog, "virtio-rng-pci", "qxl-vga");
+        assertThat(log).map(line -> line.split(":", 2)[0]).contains("machine", "audio0", "vga", "usb0", "cpuunits");
+        assertThat(runtime.console(ID, "display", List.of()))
+                .isEqualTo(new GuestConsole.Socket(machines.files(ID).display()));
+        if (sound.equals("AC97")) {
+            assertThat(runtime.shutdown(ID, TIMEOUT))
+                    .as("ACPI replaces the missing agent")
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void anArmVmRunsItsFirmware() throws Exception {
+        TinyGuest.requireProgram("qemu-system-aarch64");
+        var guest = TinyGuest.spec(
+                "arch: aarch64\nmemory: 256\nvmgenid: 1\nefidisk0: test:e\nscsihw: virtio-scsi-single\nscsi0: test:d",
+                Map.of(
+                        "efidisk0", BusyGuest.empty(directory.resolve("efi"), "qcow2", 64 << 20),
+                        "scsi0", TinyGuest.image(directory.resolve("empty"), "raw")));
+        runtime.initialize(guest, "efidisk0", log::add);
+        runtime.start(guest, log::add);
+
+        TinyGuest.awaitLine(machines.files(ID).serial("serial0"), "QEMU HARDDISK");
+        assertThat(machines.hardware(ID).machine()).startsWith("virt-");
     }
 
     private GuestSpec uefi(String machine, String format, String options) throws Exception {

@@ -15,8 +15,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.quorate.guest.GuestSpec;
 import org.quorate.storage.Volume;
+import org.quorate.support.Programs;
 
 /** A boot sector that counts timer ticks at address 0x500, sends a line to the first serial port for each, and obeys the power button. */
 final class TinyGuest {
@@ -36,6 +38,23 @@ final class TinyGuest {
     static void requireQemu() {
         assumeTrue(Program.QEMU.locate().isPresent(), Program.QEMU.missing());
         assumeTrue(Program.QEMU_IMG.locate().isPresent(), Program.QEMU_IMG.missing());
+    }
+
+    static void requireProgram(String name) {
+        assumeTrue(new Program(name, name).locate().isPresent(), name + " is not installed");
+    }
+
+    /** Runs a script of the test resources, which needs root, and returns its output. */
+    static String script(String name, Path... arguments) throws IOException, InterruptedException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "root");
+        var command =
+                Stream.concat(Stream.of(Path.of("src/test/resources", name).toAbsolutePath()), Stream.of(arguments));
+        var exit = Programs.command(command.map(Path::toString).toList())
+                .inheritEnvironment()
+                .mergeErrors()
+                .run(Duration.ofMinutes(20));
+        assertThat(exit.status()).as(exit.output()).isZero();
+        return exit.output();
     }
 
     static Volume disk(Path file) throws IOException {

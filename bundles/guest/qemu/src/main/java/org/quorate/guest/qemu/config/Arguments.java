@@ -15,6 +15,10 @@ final class Arguments {
         static final Slot BALLOON = new Slot(0, 0x03);
         static final Slot SATA = new Slot(0, 0x07);
         static final Slot AGENT = new Slot(0, 0x08);
+        static final Slot WATCHDOG = new Slot(0, 0x04);
+        static final Slot USB = new Slot(1, 0x1b);
+        static final Slot ENTROPY = new Slot(1, 0x1d);
+        static final Slot SOUND = new Slot(2, 0x0c);
 
         static Slot nic(int index) {
             return index < 6 ? new Slot(0, 0x12 + index) : new Slot(1, index - 5);
@@ -38,13 +42,13 @@ final class Arguments {
     }
 
     private final Layout layout;
-    private final boolean q35;
+    private final Board board;
     private final List<String> words = new ArrayList<>();
     private final Set<Integer> bridges = new TreeSet<>();
 
-    Arguments(Layout layout, boolean q35) {
+    Arguments(Layout layout, Board board) {
         this.layout = layout;
-        this.q35 = q35;
+        this.board = board;
     }
 
     void add(String option, Object value) {
@@ -68,13 +72,13 @@ final class Arguments {
     }
 
     void display(Option device) {
-        device(q35 ? device.at("pcie.0", 0x01) : device.at("pci.0", 0x02));
+        device(board.q35() ? device.at("pcie.0", 0x01) : device.at("pci.0", 0x02));
     }
 
     /** Returns the options, preceded by the buses that they use. */
     List<String> toList() {
-        var all = new Arguments(layout, q35);
-        Buses.of(layout, q35, bridges).forEach(all::device);
+        var all = new Arguments(layout, board);
+        Buses.of(layout, board, bridges).forEach(all::device);
         all.words.addAll(words);
         return all.words;
     }

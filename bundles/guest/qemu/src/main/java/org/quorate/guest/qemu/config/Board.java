@@ -21,7 +21,8 @@ record Board(
         boolean reboot,
         String system,
         Optional<Version> creation,
-        String clockBase) {
+        String clockBase,
+        boolean driftFix) {
     private static final int MAX_MEMORY = 64 << 20;
 
     static Board read(Settings settings) {
@@ -38,28 +39,37 @@ record Board(
                 "startdate",
                 "now|[0-9]{4}-[0-9]{2}-[0-9]{2}(T[0-9]{2}:[0-9]{2}:[0-9]{2})?",
                 "now, or a date such as 2026-01-31T12:00:00");
-        settings.choice("arch", "x86_64");
+        boolean arm = settings.choice("arch", "x86_64", "aarch64").equals(Optional.of("aarch64"));
+        int balloon = settings.number("balloon", 0, memory, memory);
+        if (balloon > 0 && balloon < memory) {
+            settings.note("balloon", "memory is never reclaimed, so the VM keeps " + memory + " MiB");
+        }
         return new Board(
-                settings.read("machine", Board::machine).orElse("pc"),
+                settings.read("machine", text -> machine(text, arm)).orElse(arm ? "virt" : "pc"),
                 memory,
-                settings.number("balloon", 0, memory, memory) > 0,
+                balloon > 0,
                 settings.flag("numa", false),
                 settings.flag("allow-ksm", true),
                 settings.flag("acpi", true),
                 settings.flag("reboot", true),
                 system,
                 settings.read("meta", Board::creation).flatMap(version -> version),
-                start.filter(date -> !date.equals("now")).orElse(clock));
+                start.filter(date -> !date.equals("now")).orElse(clock),
+                settings.flag("tdf", false) || system.startsWith("w"));
     }
 
-    private static String machine(String text) throws InvalidSetting {
+    private static String machine(String text, boolean arm) throws InvalidSetting {
         var fields = new Fields(text, "type");
         Optional<String> type = fields.matching(
                 "type",
-                "pc|q35|pc(-i440fx|-q35)?-[0-9]{1,2}(\\.[0-9]{1,2}){1,2}(\\+pve[0-9]+)?",
-                "pc, q35, or a version such as pc-q35-7.2");
+                arm
+                        ? "virt(-[0-9]{1,2}\\.[0-9]{1,2})?(\\+pve[0-9]+)?"
+                        : "pc|q35|pc(-i440fx|-q35)?-[0-9]{1,2}(\\.[0-9]{1,2}){1,2}(\\+pve[0-9]+)?",
+                arm ? "virt for aarch64" : "pc, q35, or a version such as pc-q35-7.2");
         fields.finish();
-        return type.orElse("pc").replaceFirst("\\+pve.*", "").replaceFirst("^pc-(?=[0-9])", "pc-i440fx-");
+        return type.orElse(arm ? "virt" : "pc")
+                .replaceFirst("\\+pve.*", "")
+                .replaceFirst("^pc-(?=[0-9])", "pc-i440fx-");
     }
 
     /** Ignores what it does not understand, because {@code meta} is only a record. */
@@ -93,6 +103,15 @@ record Board(
 
     private boolean isVersioned() {
         return machine.contains("-");
+    }
+
+    /** Returns the version that {@code machine} names. */
+    Optional<Version> version() {
+        return isVersioned() ? Version.parse(machine.substring(machine.lastIndexOf('-') + 1)) : Optional.empty();
+    }
+
+    boolean arm() {
+        return machine.startsWith("virt");
     }
 
     boolean q35() {

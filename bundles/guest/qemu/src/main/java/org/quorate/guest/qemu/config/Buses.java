@@ -19,11 +19,14 @@ final class Buses {
      *
      * @param used the numbers of the bridges that have a device
      */
-    static List<Option> of(Layout layout, boolean q35, Set<Integer> used) {
+    static List<Option> of(Layout layout, Board board, Set<Integer> used) {
         var buses = new Buses();
+        if (board.arm()) {
+            buses.devices.add(bridge(0, 6).at("pcie.0", 0x01));
+        }
         switch (layout) {
-            case PROXMOX -> buses.addProxmox(q35, used);
-            case RELEASE_0_2 -> buses.addReleased(q35, used);
+            case PROXMOX -> buses.addProxmox(board.q35(), used);
+            case RELEASE_0_2 -> buses.addReleased(board.q35(), used);
         }
         return buses.devices;
     }

@@ -4,7 +4,6 @@ import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.quorate.guest.qemu.config.Arguments.Slot;
 
 /** Builds the arguments that describe a VM to QEMU. The same configuration, layout and machine type give the same devices on each node. */
@@ -16,7 +15,7 @@ public final class CommandLine {
     private CommandLine(VmConfig config, Host host) {
         this.config = config;
         this.host = host;
-        arguments = new Arguments(host.layout(), config.board.q35());
+        arguments = new Arguments(host.layout(), config.board);
     }
 
     /**
@@ -62,6 +61,8 @@ public final class CommandLine {
         disks.addFlash();
         config.drives.forEach(disks::addDrive);
         config.nics().forEach(this::addNic);
+        config.peripherals.forEach(device -> device.addTo(arguments));
+        config.tpm().ifPresent(_ -> addTpm());
         config.extraArguments.forEach(arguments::add);
         return List.copyOf(arguments.toList());
     }
@@ -76,6 +77,7 @@ public final class CommandLine {
                 new Option("")
                         .with("type", host.machine().orElse(board.machine()))
                         .with("usb", isProxmox() ? !board.q35() : hasTablet())
+                        .withIf(board.arm(), "gic-version", 3)
                         .withIf(!board.acpi(), "acpi", false)
                         .withIf(!board.mergePages(), "mem-merge", false)
                         .withIf(config.consoles.display().type().startsWith("serial"), "graphics", false)
@@ -90,9 +92,13 @@ public final class CommandLine {
         }
         arguments.add("-accel", host.kvm() ? "kvm" : "tcg");
         arguments.add("-smp", config.processors.topology());
-        arguments.add("-cpu", config.processors.cpu(host.kvm(), enlightenments()));
         arguments.add(
-                "-rtc", new Option("").with("base", board.clockBase()).withIf(board.windows(), "driftfix", "slew"));
+                "-cpu", board.arm() ? config.processors.armCpu() : config.processors.cpu(host.kvm(), enlightenments()));
+        arguments.add(
+                "-rtc",
+                new Option("")
+                        .with("base", board.clockBase())
+                        .withIf(board.driftFix() && !board.arm(), "driftfix", "slew"));
         arguments.add("-boot", "strict=on,reboot-timeout=1000");
         if (!board.reboot()) {
             arguments.add("-no-reboot");
@@ -153,7 +159,9 @@ public final class CommandLine {
             identity.smbios().forEach(system::with);
             arguments.add("-smbios", system);
         }
-        identity.generation().ifPresent(id -> arguments.device(new Option("vmgenid").with("guid", id)));
+        identity.generation()
+                .filter(_ -> !config.arm())
+                .ifPresent(id -> arguments.device(new Option("vmgenid").with("guid", id)));
     }
 
     private boolean hasTablet() {
@@ -164,8 +172,12 @@ public final class CommandLine {
         var display = config.consoles.display();
         arguments.add("-display", "none");
         display.device().ifPresent(device -> {
-            var card = new Option(device).with("id", "vga");
-            if (display.memory() > 0 && display.type().equals("virtio")) {
+            var card = new Option(config.arm() ? "virtio-gpu-pci" : device).with("id", "vga");
+            if (config.arm()) {
+                arguments.device(new Option("qemu-xhci"), Slot.USB);
+                arguments.device(new Option("usb-kbd").with("port", 2));
+            }
+            if (display.memory() > 0 && (config.arm() || display.type().equals("virtio"))) {
                 card.with("max_hostmem", (long) display.memory() << 20);
             } else if (display.memory() > 0) {
                 card.with("vgamem_mb", display.memory());
@@ -187,7 +199,7 @@ public final class CommandLine {
     private void addChannels() {
         var serials = config.consoles.serials();
         serials.forEach(port -> addSerial("serial" + port, port));
-        if (config.consoles.agent().equals(Optional.of("isa"))) {
+        if (config.consoles.agent().filter(Consoles.Channel::isa).isPresent()) {
             int port = 0;
             while (serials.contains(port)) {
                 port++;
@@ -203,7 +215,21 @@ public final class CommandLine {
 
     private void addSerial(String name, int port) {
         addSocket(name);
-        arguments.device(new Option("isa-serial").with("chardev", name).with("index", port));
+        if (config.arm()) {
+            arguments.add("-serial", "chardev:" + name);
+        } else {
+            arguments.device(new Option("isa-serial").with("chardev", name).with("index", port));
+        }
+    }
+
+    private void addTpm() {
+        arguments.add(
+                "-chardev",
+                new Option("socket")
+                        .with("id", "tpm")
+                        .with("path", host.directory().resolve(Tpm.SOCKET)));
+        arguments.add("-tpmdev", "emulator,id=tpm,chardev=tpm");
+        arguments.device(new Option(config.arm() ? "tpm-tis-device" : "tpm-tis").with("tpmdev", "tpm"));
     }
 
     private void addSocket(String name) {

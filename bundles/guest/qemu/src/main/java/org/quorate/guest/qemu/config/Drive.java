@@ -3,6 +3,7 @@ package org.quorate.guest.qemu.config;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.pve.formats.GuestDisk;
 
 /**
  * A disk or CD drive.
@@ -15,6 +16,7 @@ record Drive(
         int index,
         boolean cdrom,
         boolean empty,
+        boolean cloudInit,
         boolean iothread,
         Access access,
         Map<String, String> properties) {
@@ -50,7 +52,12 @@ record Drive(
     static Drive parse(Bus bus, int index, String text) throws InvalidSetting {
         var fields = new Fields(text, "file");
         var volume = volume(fields);
-        boolean cdrom = fields.choice("media", "disk", "cdrom").equals(Optional.of("cdrom"));
+        boolean cloudInit = new GuestDisk(bus.prefix + index, volume, Map.of("media", "cdrom")).isCloudInit();
+        boolean cdrom =
+                fields.choice("media", "disk", "cdrom").equals(Optional.of("cdrom")) || volume.endsWith(":cloudinit");
+        if (cloudInit && !cdrom) {
+            throw new InvalidSetting("a cloud-init volume is a CD; add media=cdrom");
+        }
         boolean empty = volume.equals("none");
         if (empty && !cdrom) {
             throw new InvalidSetting("only a CD drive can be empty; add media=cdrom");
@@ -71,16 +78,13 @@ record Drive(
         fields.ignore("size", "backup", "replicate", "shared");
         fields.ignoreIfZero("snapshot", "ro", "iothread", "ssd", "scsiblock");
         fields.finish();
-        return new Drive(bus, index, cdrom, empty, iothread, access, properties);
+        return new Drive(bus, index, cdrom, empty, cloudInit, iothread, access, properties);
     }
 
     static String volume(Fields fields) throws InvalidSetting {
         var volume = fields.text("file")
                 .or(() -> fields.text("volume"))
                 .orElseThrow(() -> new InvalidSetting("the volume is missing; begin the value with STORAGE:NAME"));
-        if (volume.matches("[^/].*[:-]cloudinit(\\.[a-z0-9]+)?")) {
-            throw new InvalidSetting("cloud-init drives are not supported; remove the drive");
-        }
         if (volume.equals("cdrom")) {
             throw new InvalidSetting("the host's CD drive is not supported; use an ISO image, or none");
         }

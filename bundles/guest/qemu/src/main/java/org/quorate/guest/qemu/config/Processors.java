@@ -34,6 +34,7 @@ record Processors(int sockets, int cores, int online, Model model) {
         if (sockets * cores > MAXIMUM) {
             settings.refuse("cores", "sockets times cores must be at most " + MAXIMUM);
         }
+        settings.ignoreIf("vcpus", "0");
         return new Processors(
                 sockets,
                 cores,
@@ -64,6 +65,11 @@ record Processors(int sockets, int cores, int online, Model model) {
                 .with("sockets", sockets)
                 .with("cores", cores)
                 .with("maxcpus", sockets * cores);
+    }
+
+    Option armCpu() {
+        return new Option(
+                model.name().map(name -> name.equals("host") ? "max" : name).orElse("cortex-a57"));
     }
 
     Option cpu(boolean kvm, List<String> enlightenments) {

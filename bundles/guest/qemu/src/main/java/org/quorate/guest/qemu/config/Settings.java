@@ -1,5 +1,6 @@
 package org.quorate.guest.qemu.config;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,7 @@ import java.util.TreeMap;
 final class Settings {
     /** Keys that the guest manager uses, or that control features without an effect on a running guest. */
     private static final String WITHOUT_EFFECT = "description|digest|tags|onboot|startup|protection|template|lock"
-            + "|parent|snaptime|unused[0-9]+|vmstatestorage|hotplug|shares|migrate_speed|migrate_downtime|autostart"
-            + "|keephugepages|tdf";
+            + "|parent|snaptime|unused[0-9]+|vmstatestorage|migrate_speed|migrate_downtime|hookscript|keephugepages";
 
     interface Parser<T> {
         T parse(String value) throws InvalidSetting;
@@ -19,6 +19,7 @@ final class Settings {
 
     private final Map<String, String> values;
     private final SortedMap<String, String> problems = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
 
     Settings(Map<String, String> values) {
         this.values = new TreeMap<>(values);
@@ -58,11 +59,25 @@ final class Settings {
         return read(key, value -> Fields.matching("the value", value, pattern, rule));
     }
 
-    /** Accepts an unsupported key if its value asks for the default behavior. */
-    void ignoreIf(String key, String pattern) {
-        if (values.getOrDefault(key, "").matches(pattern)) {
-            values.remove(key);
+    /** Consumes a key if its value matches, and returns whether it did. */
+    boolean ignoreIf(String key, String pattern) {
+        return values.getOrDefault(key, "").matches(pattern) && values.remove(key) != null;
+    }
+
+    /** Accepts any value of a key, with a note unless the value asks for nothing. */
+    void withoutEffect(String key, String neutral, String reason) {
+        if (!ignoreIf(key, neutral) && values.remove(key) != null) {
+            note(key, "has no effect; " + reason);
         }
+    }
+
+    /** Records that the VM starts, but that a key does less than in Proxmox VE. */
+    void note(String key, String text) {
+        notes.add(key + ": " + text);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
     }
 
     void refuse(String key, String problem) {
@@ -80,18 +95,8 @@ final class Settings {
     private static String unsupported(String key) {
         return switch (key.replaceFirst("[0-9]+$", "")) {
             case "hostpci", "usb", "parallel" -> "device passthrough";
-            case "cicustom",
-                    "cipassword",
-                    "citype",
-                    "ciupgrade",
-                    "ciuser",
-                    "ipconfig",
-                    "nameserver",
-                    "searchdomain",
-                    "sshkeys" -> "cloud-init";
             case "vmstate", "runningcpu", "runningmachine", "running-nets-host-mtu" -> "resuming from saved memory";
-            case "cpulimit", "cpuunits", "affinity" -> "limiting a VM's processor time";
-            case "tpmstate" -> "a TPM";
+            case "affinity" -> "pinning a VM to processors";
             default -> "this setting";
         };
     }

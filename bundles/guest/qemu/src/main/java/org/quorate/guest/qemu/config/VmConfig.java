@@ -23,8 +23,13 @@ public final class VmConfig {
     final BootOrder boot;
     final Optional<Firmware> efiDisk;
     final List<String> extraArguments;
+    final List<Peripherals.Device> peripherals;
 
     private final List<Nic> nics;
+    private final CloudConfig cloud;
+    private final Optional<Tpm> tpm;
+    private final CpuShare share;
+    private final List<String> notes;
     private final boolean uefi;
     private final boolean kvm;
     private final boolean frozen;
@@ -47,13 +52,23 @@ public final class VmConfig {
                 .flatMap(Optional::stream)
                 .toList();
         boot = BootOrder.read(settings, drives, nics);
-        uefi = settings.choice("bios", "seabios", "ovmf").equals(Optional.of("ovmf"));
-        efiDisk = settings.read(Firmware.KEY, Firmware::parse);
-        kvm = settings.flag("kvm", true);
+        uefi = settings.choice("bios", "seabios", "ovmf").map("ovmf"::equals).orElse(board.arm());
+        efiDisk = settings.read(Firmware.KEY, text -> Firmware.parse(text, board.arm()));
+        kvm = settings.flag("kvm", true) && !board.arm();
         frozen = settings.flag("freeze", false);
         extraArguments = settings.read("args", Words::split).orElse(List.of());
-        settings.ignoreIf("cpulimit", "0(\\.0+)?");
-        settings.ignoreIf("cpuunits", "100|1024");
+        peripherals = Peripherals.read(settings);
+        cloud = CloudConfig.read(settings, identity.name().orElse("VM" + guest.id()), board.windows(), nics);
+        tpm = settings.read(Tpm.KEY, Tpm::parse);
+        share = CpuShare.read(settings);
+        settings.withoutEffect("hotplug", "0", "changes of the hardware wait for the next start");
+        settings.withoutEffect("shares", "0|1000", "memory is never reclaimed");
+        settings.withoutEffect("autostart", "0", "use HA to restart the VM");
+        checkCloudInit(settings);
+        if (board.arm()) {
+            checkArm(settings);
+        }
+        notes = settings.notes();
         guest.raw().forEach(line -> settings.refuse(line.getKey(), "this is a container's setting; remove it"));
         drives.forEach(
                 drive -> checkFormat(settings, drive.key(), drive.access().format()));
@@ -69,6 +84,42 @@ public final class VmConfig {
                             .ifPresent(drives::add));
         }
         return List.copyOf(drives);
+    }
+
+    private void checkCloudInit(Settings settings) {
+        drives.stream()
+                .filter(Drive::cloudInit)
+                .skip(1)
+                .forEach(drive -> settings.refuse(drive.key(), "a VM can have only one cloud-init drive; remove one"));
+        var keys = guest.settings().keySet().stream()
+                .filter(key -> key.matches(CloudConfig.KEYS))
+                .toList();
+        if (cloudInitDrive().isEmpty() && !keys.isEmpty()) {
+            settings.note(
+                    String.join(", ", keys), "no effect without a cloud-init drive; add one as STORAGE:cloudinit");
+        }
+        keys.stream()
+                .filter(key -> !guest.settings().containsKey(key.replace("ipconfig", "net")))
+                .forEach(key -> settings.note(key, "has no effect; the VM has no " + key.replace("ipconfig", "net")));
+    }
+
+    private void checkArm(Settings settings) {
+        settings.note("arch", "aarch64 is emulated with TCG, and has no device for vmgenid");
+        drives.stream()
+                .filter(drive -> drive.bus() == Drive.Bus.IDE)
+                .forEach(drive -> settings.refuse(drive.key(), "aarch64 has no IDE controller; use scsi"));
+        consoles.serials().stream()
+                .filter(port -> port > 0)
+                .forEach(port -> settings.refuse("serial" + port, "aarch64 has one serial port; use serial0"));
+        if (consoles.agent().filter(Consoles.Channel::isa).isPresent()) {
+            settings.refuse("agent", "aarch64 has no ISA bus; use type=virtio");
+        }
+        if (!processors.model().flags().isEmpty()) {
+            settings.refuse("cpu", "the flags are those of x86_64; remove them");
+        }
+        if (!uefi) {
+            settings.refuse("bios", "aarch64 needs UEFI; use ovmf");
+        }
     }
 
     /** A guest can write any header into a raw volume, so the configuration must not select another format. */
@@ -95,7 +146,52 @@ public final class VmConfig {
         return problems;
     }
 
-    /** Returns the keys that need a volume. */
+    /** Returns a line for each key that is accepted, but does less than in Proxmox VE. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** Returns the settings for cloud-init. */
+    public CloudConfig cloud() {
+        return cloud;
+    }
+
+    /** Returns the key of the cloud-init drive. */
+    public Optional<String> cloudInitDrive() {
+        return drives.stream().filter(Drive::cloudInit).map(Drive::key).findFirst();
+    }
+
+    /** Returns the TPM. */
+    public Optional<Tpm> tpm() {
+        return tpm;
+    }
+
+    /** Returns the share of processor time. */
+    public CpuShare share() {
+        return share;
+    }
+
+    /** Returns whether snapshots ask the guest agent to freeze the file systems. */
+    public boolean freezable() {
+        return consoles.agent().filter(Consoles.Channel::freeze).isPresent();
+    }
+
+    /** Returns whether the VM has a balloon device. */
+    public boolean balloon() {
+        return board.balloon();
+    }
+
+    /** Returns whether the architecture is aarch64. */
+    public boolean arm() {
+        return board.arm();
+    }
+
+    /** Returns the version that {@code machine} names. */
+    public Optional<Version> machineVersion() {
+        return board.version();
+    }
+
+    /** Returns the keys whose volumes QEMU opens. */
     public Set<String> volumeKeys() {
         var keys = new TreeSet<String>();
         drives.stream().filter(drive -> !drive.empty()).forEach(drive -> keys.add(drive.key()));
@@ -115,7 +211,7 @@ public final class VmConfig {
 
     /** Returns the build of OVMF for this VM. */
     public Firmware firmware() {
-        return efiDisk.orElse(Firmware.WITHOUT_DISK);
+        return efiDisk.orElseGet(() -> new Firmware(true, false, Optional.empty(), board.arm()));
     }
 
     /** Returns the name of the file with OVMF's code. */
@@ -130,7 +226,7 @@ public final class VmConfig {
 
     /** Returns the VM's machine type in a version. */
     public String machine(Version version) {
-        return (board.q35() ? "pc-q35-" : "pc-i440fx-") + version;
+        return (board.arm() ? "virt-" : board.q35() ? "pc-q35-" : "pc-i440fx-") + version;
     }
 
     /** Returns whether the configuration allows KVM. */

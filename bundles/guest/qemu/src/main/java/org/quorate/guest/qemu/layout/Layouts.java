@@ -45,6 +45,14 @@ public record Layouts(ClusterTree tree, @Nullable EventLog events) {
         }
     }
 
+    /** Returns the recorded layout, or that of release 0.2.0 if the VM has run without a record. Blocks on the cluster. */
+    public Optional<Layout> find(GuestSpec guest) throws TreeException, IOException, InterruptedException {
+        var layout = read(guest.id(), guest.settings());
+        return layout.isEmpty() && events != null && hasRun(guest.id(), new PastRuns(events))
+                ? Optional.of(Layout.RELEASE_0_2)
+                : layout;
+    }
+
     private Layout infer(GuestSpec guest, Consumer<String> log) throws TreeException, InterruptedException {
         long id = guest.id();
         var unknown = "this node's event log is not available";
@@ -84,7 +92,8 @@ public record Layouts(ClusterTree tree, @Nullable EventLog events) {
                 .orElseThrow(() -> new IOException(path(id) + " names an unknown layout; write proxmox or 0.2 to it")));
     }
 
-    void write(long id, Map<String, String> settings, Layout layout) throws TreeException, InterruptedException {
+    /** Records a VM's layout. */
+    public void write(long id, Map<String, String> settings, Layout layout) throws TreeException, InterruptedException {
         var lines = List.of(layout.id(), Fingerprint.of(settings).toString());
         if (!lines.equals(lines(id))) {
             tree.makeFolders(DIRECTORY);

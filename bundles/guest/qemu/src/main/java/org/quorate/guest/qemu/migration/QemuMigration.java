@@ -2,24 +2,29 @@ package org.quorate.guest.qemu.migration;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.Freeze;
 import org.quorate.guest.qemu.Hardware;
 import org.quorate.guest.qemu.Launch;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.Monitor;
 import org.quorate.guest.qemu.OpenDisks;
 import org.quorate.guest.qemu.Qmp;
+import org.quorate.guest.qemu.config.Tpm;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.spi.guest.LiveMigration;
 
@@ -27,6 +32,7 @@ import org.quorate.spi.guest.LiveMigration;
 @Component(property = GuestRuntime.TYPE + "=qemu")
 public final class QemuMigration implements LiveMigration {
     private static final Set<String> IDLE = Set.of("none", "completed", "failed", "cancelled");
+    private static final String FROZEN = "frozen";
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
 
@@ -41,7 +47,11 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public Map<String, String> describe(long id) throws GuestException, InterruptedException {
         try {
-            return machines.hardware(id).describe();
+            var description = new HashMap<>(machines.hardware(id).describe());
+            if (Freeze.isPending(machines.files(id))) {
+                description.put(FROZEN, "1");
+            }
+            return description;
         } catch (IOException e) {
             throw failure(id, e);
         }
@@ -50,7 +60,12 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public Optional<Map<String, Path>> disks(long id) throws GuestException, InterruptedException {
         try (var qmp = machines.monitor(id)) {
-            return Optional.of(OpenDisks.of(qmp, machines.pid(id).orElse(0)));
+            var disks = new TreeMap<>(OpenDisks.of(qmp, machines.pid(id).orElse(0)));
+            var tpm = machines.files(id).tpmState();
+            if (Files.isSymbolicLink(tpm)) {
+                disks.put(Tpm.KEY, Files.readSymbolicLink(tpm));
+            }
+            return Optional.of(disks);
         } catch (IOException e) {
             throw failure(id, e);
         }
@@ -61,6 +76,9 @@ public final class QemuMigration implements LiveMigration {
             throws GuestException, InterruptedException {
         try {
             machines.launch(guest, Launch.incoming(Hardware.parse(description)), log);
+            if (description.containsKey(FROZEN)) {
+                Freeze.thawInBackground(machines.files(guest.id()));
+            }
             return IncomingMachine.listen(guest.id(), machines, disks);
         } catch (IOException e) {
             throw failure(guest.id(), e);
@@ -102,7 +120,7 @@ public final class QemuMigration implements LiveMigration {
 
     @Override
     public void discard(long id) throws GuestException, InterruptedException {
-        machines.stop(id);
+        machines.discardCopy(id);
     }
 
     private static void cancel(Qmp qmp) throws IOException, InterruptedException {

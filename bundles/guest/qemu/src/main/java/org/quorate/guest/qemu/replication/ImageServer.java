@@ -16,7 +16,7 @@ import org.quorate.spi.guest.DiskImage;
 import org.quorate.storage.Volume;
 
 /** A {@code qemu-nbd} process for one client. The socket is in a directory that only the node's user can enter. */
-final class ImageServer implements Closeable {
+public final class ImageServer implements Closeable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(5);
     private static final long EXIT_SECONDS = 30;
@@ -27,7 +27,8 @@ final class ImageServer implements Closeable {
         this.process = process;
     }
 
-    static DiskImage open(Volume volume, boolean writable) throws IOException, InterruptedException {
+    /** Opens a volume. Closing the image ends the process. */
+    public static DiskImage open(Volume volume, boolean writable) throws IOException, InterruptedException {
         var directory = Files.createTempDirectory("quorate-nbd");
         var socket = directory.resolve("socket");
         try {

@@ -13,13 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.quorate.guest.qemu.Freeze;
 import org.quorate.guest.qemu.ImagePrograms;
 import org.quorate.guest.qemu.MachineFiles;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.Monitor;
+import org.quorate.guest.qemu.OpenDisks;
 import org.quorate.guest.qemu.Qmp;
+import org.quorate.guest.qemu.config.Tpm;
+import org.quorate.spi.guest.DiskImage;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.guest.DiskSnapshot;
 
@@ -33,13 +39,22 @@ final class LiveSnapshot implements DiskSnapshot {
     private final Qmp qmp;
     private final Map<String, String> marks = new HashMap<>();
     private final Map<String, NbdClient> images = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private @Nullable TpmImage tpm;
 
     /** Takes over a monitor. Because it stays connected, all commands reach the same process. */
     LiveSnapshot(Qmp qmp) {
         this.qmp = qmp;
     }
 
-    void take(String job, List<DiskImages.Source> disks, MachineFiles files) throws IOException, InterruptedException {
+    void take(String job, List<DiskImages.Source> sources, MachineFiles files)
+            throws IOException, InterruptedException {
+        var disks = sources.stream().filter(disk -> !disk.key().equals(Tpm.KEY)).toList();
+        var state = sources.stream().filter(disk -> disk.key().equals(Tpm.KEY)).findFirst();
+        if (state.isPresent()
+                && !OpenDisks.isSameFile(files.tpmState(), state.get().volume().path())) {
+            throw notInUse(state.get());
+        }
         Overlays.remove(qmp);
         Exports.activateDisks(qmp, files);
         var valid = removeBitmaps(
@@ -63,10 +78,28 @@ final class LiveSnapshot implements DiskSnapshot {
                         "block-dirty-bitmap-merge", Map.of("node", overlay, "target", CHANGES, "bitmaps", base)));
             }
         }
-        // The jobs come first: each holds back the requests of its disk until the transaction ends.
-        qmp.execute(
-                "transaction",
-                Map.of("actions", Stream.concat(jobs.stream(), bitmaps.stream()).toList()));
+        try (var freeze = new Freeze(files, notes::add)) {
+            if (qmp.status().equals("running")) {
+                freeze.begin();
+            }
+            // The jobs come first: each holds back the requests of its disk until the transaction ends.
+            qmp.execute(
+                    "transaction",
+                    Map.of(
+                            "actions",
+                            Stream.concat(jobs.stream(), bitmaps.stream()).toList()));
+            if (state.isPresent()) {
+                tpm = TpmImage.capture(state.get().volume());
+                marks.put(Tpm.KEY, "");
+            }
+        }
+        if (!disks.isEmpty()) {
+            export(disks, incremental, files);
+        }
+    }
+
+    private void export(List<DiskImages.Source> disks, Set<String> incremental, MachineFiles files)
+            throws IOException, InterruptedException {
         var socket = Exports.listen(qmp, files);
         for (var disk : disks) {
             var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
@@ -77,7 +110,7 @@ final class LiveSnapshot implements DiskSnapshot {
             var overlay = Overlays.name(disk.key());
             var bitmap = Optional.of(CHANGES).filter(_ -> incremental.contains(disk.key()));
             Exports.add(qmp, overlay, overlay, bitmap.stream().toList());
-            image(disk.key()).negotiate(overlay, bitmap);
+            client(disk.key()).negotiate(overlay, bitmap);
         }
     }
 
@@ -89,8 +122,7 @@ final class LiveSnapshot implements DiskSnapshot {
         var image = nodes.get(node);
         var file = nodes.get("file-" + disk.key());
         if (image == null || file == null || !file.getString("filename").equals(path)) {
-            throw new IOException("the running VM does not use " + disk.volume().id() + " as " + disk.key()
-                    + "; restart the VM, so that it matches its configuration");
+            throw notInUse(disk);
         }
         var scratch =
                 Files.createTempFile(disk.scratch(), ".replication-", ".tmp").toAbsolutePath();
@@ -103,6 +135,11 @@ final class LiveSnapshot implements DiskSnapshot {
         } finally {
             Files.delete(scratch); // The space is freed when QEMU closes the file.
         }
+    }
+
+    private static IOException notInUse(DiskImages.Source disk) {
+        return new IOException("the running VM does not use " + disk.volume().id() + " as " + disk.key()
+                + "; restart the VM, so that it matches its configuration");
     }
 
     /** Removes the bitmaps of a job except for some, and returns the block nodes of those that remain. */
@@ -141,7 +178,16 @@ final class LiveSnapshot implements DiskSnapshot {
     }
 
     @Override
-    public NbdClient image(String key) {
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    @Override
+    public DiskImage image(String key) {
+        return key.equals(Tpm.KEY) ? Objects.requireNonNull(tpm) : client(key);
+    }
+
+    private NbdClient client(String key) {
         return Objects.requireNonNull(images.get(key), key);
     }
 
@@ -152,7 +198,7 @@ final class LiveSnapshot implements DiskSnapshot {
 
     @Override
     public Optional<BitSet> changes(String key) throws IOException {
-        return image(key).dirtyBlocks(BLOCK_BYTES);
+        return key.equals(Tpm.KEY) ? Optional.empty() : client(key).dirtyBlocks(BLOCK_BYTES);
     }
 
     @Override

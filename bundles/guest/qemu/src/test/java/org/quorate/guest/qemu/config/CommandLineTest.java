@@ -166,13 +166,22 @@ class CommandLineTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             hostpci0 | 01:00                                     | passthrough
-            tpmstate0| s:v                                       | TPM
-            ciuser   | root                                      | cloud-init
-            cpulimit | 1.5                                       | processor time
+            tpmstate0| s:v,format=qcow2                          | use one of raw
+            cpulimit | 129                                       | from 0 to 128
+            ide2     | local:vm-100-cloudinit                    | add media=cdrom
+            citype   | opennebula                                | not supported
+            cicustom | user=/etc/shadow                          | STORAGE:snippets/FILE
+            sshkeys  | 100%                                      | percent-encoded
+            sshkeys  | /root/id.pub                              | file name
+            ipconfig0| ip=192.0.2.1                              | ADDRESS/PREFIX
+            ipconfig0| ip=192.0.2.256/24                         | IPv4 address
+            ipconfig0| ip6=::1/129                               | prefix length
+            ipconfig0| ip=dhcp,gw=192.0.2.1                      | static address
+            rng0     | /etc/shadow                               | not supported
+            usb0     | host=1-2                                  | passthrough
+            vga      | virtio-gl                                 | not supported
             vmstate  | s:v                                       | saved memory
             ide4     | s:v                                       | not supported
-            ide2     | s:vm-100-cloudinit,media=cdrom            | cloud-init
-            ide2     | s:100/vm-100-cloudinit.qcow2,media=cdrom  | cloud-init
             ide2     | cdrom,media=cdrom                         | host's CD drive
             ide0     | s:v,file=/etc/shadow                      | file is given twice
             ide0     | s:v,backing.filename=/x                   | backing.filename is not supported
@@ -188,7 +197,6 @@ class CommandLineTest {
             net0     | virtio                                    | without a bridge
             serial0  | /dev/ttyS0                                | socket
             vga      | serial1                                   | has no serial1
-            vga      | qxl                                       | not supported
             cpu      | -S                                        | CPU model
             cpu      | kvm64,flags=+vmx                          | 'vmx' is not supported
             machine  | pc,firmware=/x                            | firmware is not supported

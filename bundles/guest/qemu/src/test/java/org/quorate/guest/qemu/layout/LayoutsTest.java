@@ -72,6 +72,15 @@ class LayoutsTest {
     }
 
     @Test
+    void findsTheLayoutForACopyWithoutRecordingIt() throws Exception {
+        var guest = new GuestSpec(100, settings, List.of(), Map.of());
+        assertThat(layouts.find(guest)).isEmpty();
+        happen("started");
+        assertThat(layouts.find(guest)).contains(Layout.RELEASE_0_2);
+        assertThat(tree.has(RECORD)).isFalse();
+    }
+
+    @Test
     void anImportedVmIsNotMistakenForAnOldOneAfterItsFirstRun() throws Exception {
         assertThat(start()).isEqualTo(PROXMOX);
         assertThat(start()).isEqualTo(PROXMOX);
