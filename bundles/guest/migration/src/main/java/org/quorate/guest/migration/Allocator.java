@@ -32,7 +32,12 @@ final class Allocator {
         var storage = request.text("storage");
         var format = request.text("format");
         var id = original;
-        if (!storage.equals(original.storage())) {
+        if (request.optional("cloudinit").equals("true")) {
+            id = storage.equals(original.storage())
+                    ? original
+                    : cloudInitId(services, storage, subject.guest(), format);
+            services.volumes().free(id.toString()); // A recovery leaves one behind. It has only generated data.
+        } else if (!storage.equals(original.storage())) {
             id = freeName(storage, format);
         } else if (!isFree(original.toString())) {
             if (request.flag("fixed")) {
@@ -74,18 +79,27 @@ final class Allocator {
 
     private VolumeId freeName(String storage, String format)
             throws GuestException, StorageException, InterruptedException {
-        boolean files = StorageConfig.parse(services.read(StorageConfig.FILE))
-                .find(storage)
-                .flatMap(definition -> definition.path())
-                .isPresent();
         for (int number = 0; ; number++) {
             var name = (format.equals("subvol") ? "subvol-" : "vm-") + subject.guest() + "-disk-" + number;
-            var id = new VolumeId(storage, files ? subject.guest() + "/" + name + "." + format : name);
+            var id = id(services, storage, subject.guest(), name, format);
             if (!originals.contains(id.toString())
                     && services.volumes().find(id.toString()).isEmpty()) {
                 return id;
             }
         }
+    }
+
+    static VolumeId cloudInitId(Services services, String storage, long guest, String format) throws GuestException {
+        return id(services, storage, guest, "vm-" + guest + "-cloudinit", format);
+    }
+
+    private static VolumeId id(Services services, String storage, long guest, String name, String format)
+            throws GuestException {
+        boolean files = StorageConfig.parse(services.read(StorageConfig.FILE))
+                .find(storage)
+                .flatMap(definition -> definition.path())
+                .isPresent();
+        return new VolumeId(storage, files ? guest + "/" + name + "." + format : name);
     }
 
     private Entry entry() throws IOException {

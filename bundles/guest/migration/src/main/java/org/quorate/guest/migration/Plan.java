@@ -45,6 +45,7 @@ final class Plan {
     private final Map<String, Copy> copies = new LinkedHashMap<>();
     private final Set<String> shared = new TreeSet<>();
     private final Set<String> elsewhere = new TreeSet<>();
+    private final Map<String, String> regenerated = new TreeMap<>();
     private final boolean live;
     private final boolean run;
 
@@ -114,6 +115,11 @@ final class Plan {
         return List.copyOf(copies.values());
     }
 
+    /** Returns the new ID of a cloud-init volume that is not copied, but created by the next start. */
+    Map<String, String> regenerated() {
+        return Map.copyOf(regenerated);
+    }
+
     /** Returns the IDs that a renamed copy must not get. */
     List<String> takenIds() {
         return Stream.concat(copies.values().stream().map(copy -> copy.volume().id()), elsewhere.stream())
@@ -144,7 +150,13 @@ final class Plan {
                 .find(request.guest(), request.target())
                 .isPresent();
         for (var disk : current) {
-            boolean writable = live && !disk.isUnused() && !disk.key().equals("vmstate") && !disk.flag("ro", false);
+            if (disk.isCloudInit()) {
+                addCloudInit(disk);
+                continue;
+            }
+            // The final state of a TPM travels with the memory.
+            boolean writable =
+                    live && !disk.isUnused() && !disk.key().matches("vmstate|tpmstate0") && !disk.flag("ro", false);
             if (!disk.isUnused() || !isElsewhere(disk, log)) {
                 add(disk, writable, fixedIds.contains(disk.volume()), hasJob);
             }
@@ -258,6 +270,29 @@ final class Plan {
         copies.put(disk.volume(), new Copy(volume, storage, disk, writable, fixed, replicated));
     }
 
+    /** Copies a local volume, because a running guest may have mounted it, and because it may hold an instance ID of Proxmox VE. */
+    private void addCloudInit(GuestDisk disk) throws GuestException, StorageException, InterruptedException {
+        var id = disk.volumeId().orElseThrow();
+        var volume = services.volumes().find(disk.volume());
+        if (volume.filter(Volume::shared).isPresent()) {
+            shared.add(disk.volume());
+            return;
+        }
+        if (!id.owner().equals(Optional.of(request.guest()))) {
+            throw refusal(disk, "does not belong to this guest; set the drive to STORAGE:cloudinit");
+        }
+        var storage = request.targetStorage(id.storage());
+        checkStorage(disk, storage);
+        if (volume.isPresent()) {
+            copies.put(disk.volume(), new Copy(volume.get(), storage, disk, false, false, false));
+        } else if (!storage.equals(id.storage())) {
+            regenerated.put(
+                    disk.volume(),
+                    Allocator.cloudInitId(services, storage, request.guest(), "raw")
+                            .toString());
+        }
+    }
+
     private void checkLocal(GuestDisk disk, VolumeId id, Volume volume) throws GuestException {
         if (disk.isCdrom()) {
             throw refusal(disk, "is a CD image on local storage; eject it first");
@@ -280,6 +315,11 @@ final class Plan {
                     disk,
                     "needs storage " + storage
                             + ", which the target lacks; name one of its storages with --targetstorage");
+        }
+        if (found.get().type().equals("rbd") && !disk.volume().startsWith(storage + ":")) {
+            throw refusal(
+                    disk,
+                    "cannot be copied to the RBD storage " + storage + " by a migration; move the disk there first");
         }
         if (!found.get().content().contains(content)) {
             throw refusal(

@@ -32,6 +32,9 @@ final class Source {
 
     private static final Duration ABORT_TIMEOUT = Duration.ofMinutes(2);
 
+    /** swtpm shrinks a file to its content, but needs room to grow on a block device. */
+    private static final long TPM_BYTES = 4 << 20;
+
     private enum Rename {
         NONE,
         UNKNOWN,
@@ -118,7 +121,7 @@ final class Source {
                         .withList("shared", plan.shared())
                         .withList("local", plan.takenIds()),
                 log);
-        var ids = new HashMap<String, String>();
+        var ids = new HashMap<>(plan.regenerated());
         for (var copy : plan.copies()) {
             ids.put(copy.volume().id(), allocate(channel, copy));
         }
@@ -154,7 +157,12 @@ final class Source {
                                 .with("volume", volume.id())
                                 .with("storage", copy.storage())
                                 .with("format", volume.format())
-                                .with("bytes", volume.bytes())
+                                .with(
+                                        "bytes",
+                                        Math.max(
+                                                volume.bytes(),
+                                                copy.disk().key().equals("tpmstate0") ? TPM_BYTES : 0))
+                                .with("cloudinit", copy.disk().isCloudInit())
                                 .with("fixed", copy.fixed()),
                         log)
                 .text("volume");

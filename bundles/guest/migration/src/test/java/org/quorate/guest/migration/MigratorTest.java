@@ -78,6 +78,29 @@ class MigratorTest {
     }
 
     @Test
+    void aCloudInitVolumeKeepsItsNameAndReplacesALeftover() throws Exception {
+        var name = ":100/vm-100-cloudinit.raw";
+        cluster.settings.put("ide2", "local" + name + ",media=cdrom");
+        Files.writeString(cluster.source.path("local" + name), "seed");
+        Files.writeString(cluster.target.path("other" + name), "leftover");
+
+        cluster.migrate(Map.of("targetstorage", "other"));
+
+        assertThat(cluster.settings).containsEntry("ide2", "other" + name + ",media=cdrom");
+        assertThat(cluster.target.path("other" + name)).hasContent("seed");
+        assertThat(cluster.source.volumes()).isEmpty();
+    }
+
+    @Test
+    void aMissingCloudInitVolumeIsLeftToTheNextStart() throws Exception {
+        cluster.settings.put("ide2", "local:100/vm-100-cloudinit.qcow2,media=cdrom");
+
+        cluster.migrate(Map.of("targetstorage", "other"));
+
+        assertThat(cluster.settings).containsEntry("ide2", "other:100/vm-100-cloudinit.raw,media=cdrom");
+    }
+
+    @Test
     void leavesAVolumeOfTheSameNameUntouched() throws Exception {
         Files.writeString(cluster.target.path(DISK), "foreign");
         cluster.migrate(Map.of());

@@ -152,7 +152,7 @@ final class IncomingRun implements Closeable {
                 throw new StorageException(id + " exists and is not a replica of this disk; if its data is not needed,"
                         + " delete it on node " + site.self() + " with 'pvesm free " + id + "'");
             }
-            if (fits(existing.get(), offer)) {
+            if (fits(existing.get(), offer) || grow(ledger, existing.get(), offer)) {
                 store.volumes().requireDisposable(offer.id());
                 return store.volumes().activate(offer.id());
             }
@@ -169,6 +169,23 @@ final class IncomingRun implements Closeable {
             throw e;
         }
         return store.volumes().activate(offer.id());
+    }
+
+    /** Enlarges a replica, so that it stays usable during the run. Returns false if it must be replaced instead. */
+    private boolean grow(Ledger ledger, Volume volume, Offer offer)
+            throws IOException, StorageException, InterruptedException {
+        if (!volume.format().equals(offer.format()) || volume.bytes() > offer.bytes()) {
+            return false;
+        }
+        store.volumes().requireDisposable(offer.id());
+        ledger.copies.computeIfPresent(offer.id(), (_, copy) -> new Copy(copy.role(), "", copy.identity(), ""));
+        ledger.save();
+        try {
+            store.volumes().resize(offer.id(), offer.bytes(), false);
+            return true;
+        } catch (StorageException _) {
+            return false; // Not every type of storage can resize.
+        }
     }
 
     /** Allows for the rounding of sizes: to blocks for a file, and to extents for a device. */

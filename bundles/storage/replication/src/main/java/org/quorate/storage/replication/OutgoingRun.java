@@ -180,6 +180,7 @@ final class OutgoingRun implements Closeable {
         }
         if (!live.isEmpty()) {
             snapshot = store.images().capture(job.guest(), job.id(), live);
+            snapshot.notes().forEach(log);
         }
     }
 

@@ -14,6 +14,8 @@ import org.quorate.storage.Volumes;
 
 /** Selects the disks that a job copies. */
 final class ReplicatedDisks {
+    private static final long TPM_BYTES = 4 << 20;
+
     /** An active volume, and the first setting that names it. */
     record Disk(GuestDisk setting, Volume volume) {}
 
@@ -35,7 +37,11 @@ final class ReplicatedDisks {
                 .sorted(Comparator.comparing(GuestDisk::isUnused))
                 .toList();
         for (var disk : attachedFirst) {
-            if (disk.isEmpty() || disk.isCdrom() || disk.flag("shared", false) || !disk.flag("replicate", true)) {
+            if (disk.isEmpty()
+                    || disk.isCdrom()
+                    || disk.isCloudInit()
+                    || disk.flag("shared", false)
+                    || !disk.flag("replicate", true)) {
                 continue;
             }
             var volume = volumes.find(disk.volume());
@@ -50,11 +56,18 @@ final class ReplicatedDisks {
                         + (volume.isEmpty() ? "does not exist" : "is not a volume of this guest")
                         + "; remove it, or set replicate=0 on it");
             }
-            disks.putIfAbsent(disk.volume(), new Disk(disk, volumes.activate(disk.volume())));
+            disks.putIfAbsent(disk.volume(), new Disk(disk, withStableSize(disk, volumes.activate(disk.volume()))));
         }
         if (disks.isEmpty()) {
             throw new StorageException("VM " + guest + " has no disk to replicate on unshared storage; delete the job");
         }
         return List.copyOf(disks.values());
+    }
+
+    /** swtpm resizes its file, but the replica keeps the size of a new volume. */
+    private static Volume withStableSize(GuestDisk disk, Volume volume) {
+        long bytes = Math.max(volume.bytes(), disk.key().equals("tpmstate0") ? TPM_BYTES : 0);
+        return new Volume(
+                volume.id(), volume.path(), volume.format(), volume.content(), bytes, volume.owner(), volume.shared());
     }
 }

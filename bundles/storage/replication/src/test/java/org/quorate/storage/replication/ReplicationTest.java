@@ -9,12 +9,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.guest.GuestSpec;
+import org.quorate.guest.qemu.QemuRuntime;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.storage.Volume;
@@ -36,7 +39,7 @@ class ReplicationTest {
 
     @BeforeAll
     static void requireQemu() {
-        for (var program : List.of("qemu-system-x86_64", "qemu-img", "qemu-nbd")) {
+        for (var program : List.of("qemu-system-x86_64", "qemu-img", "qemu-nbd", "swtpm_setup")) {
             assumeTrue(Files.isExecutable(Path.of("/usr/bin", program)), program + " is not installed");
         }
     }
@@ -108,6 +111,42 @@ class ReplicationTest {
         assertThat(b.content(qcow)).isEqualTo(a.content(qcow)).startsWith("4*512");
         assertThat(a.fileNames()).hasSize(4);
         assertThat(b.fileNames()).hasSize(3);
+    }
+
+    @Test
+    void aReplicaGrowsWithItsDiskAndStaysUsableMeanwhile() throws Exception {
+        var id = replicatedDisk();
+        a.resize(id, 12 * MIB);
+        a.fill(id, 2, 11 * MIB, MIB);
+        cutAt(MIB / 2);
+        assertThat(a.run().error()).isPresent();
+        b.site.store().requireCopies(VM, List.of(id));
+        assertThat(b.content(id)).isEqualTo("1*" + MIB);
+
+        a.start();
+        assertThat(a.replicate()).isEqualTo(MIB);
+        new QemuRuntime(a.machines)
+                .resize(new GuestSpec(VM, Map.of(), List.of(), Map.of()), "scsi0", 16 * MIB, _ -> {});
+        a.write("scsi0", 3, 15 * MIB, MIB);
+        assertThat(a.replicate()).isEqualTo(MIB);
+        assertThat(Files.mismatch(a.path(id), b.path(id))).isEqualTo(-1);
+    }
+
+    @Test
+    void theTpmOfARunningOrStoppedVmIsReplicatedButNotItsCloudInitDrive() throws Exception {
+        var id = cluster.addDisk("tpmstate0", "raw", ",version=v2.0");
+        a.resize(id, 1000); // swtpm grows the file to its content, as under Proxmox VE
+        a.start();
+        cluster.settings.put("ide2", "local:100/vm-100-cloudinit.raw,media=cdrom");
+        for (int run = 0; run < 2; run++) {
+            a.replicate();
+            assertThat(Files.readAllBytes(b.path(id))).hasSize(4 * MIB).startsWith(Files.readAllBytes(a.path(id)));
+            a.machines.stop(VM);
+        }
+        assertThat(b.fileNames()).hasSize(1);
+
+        cluster.owner = "b";
+        b.site.store().beforeStart(VM, cluster.settings);
     }
 
     @Test

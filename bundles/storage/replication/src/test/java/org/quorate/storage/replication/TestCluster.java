@@ -216,6 +216,13 @@ final class TestCluster {
             return volume("local:" + name);
         }
 
+        Volume resize(String id, long bytes) throws IOException {
+            try (var raw = new RandomAccessFile(path(id).toFile(), "rw")) {
+                raw.setLength(bytes);
+            }
+            return volume(id);
+        }
+
         private Object volumes(String method, Object[] arguments) throws Exception {
             var id = (String) arguments[0];
             return switch (method) {
@@ -228,6 +235,7 @@ final class TestCluster {
                     }
                     yield true;
                 }
+                case "resize" -> resize(id, (Long) arguments[1]);
                 case "free" -> Files.deleteIfExists(path(id));
                 default -> throw new UnsupportedOperationException(method);
             };
