@@ -78,4 +78,37 @@ public interface Guests {
      */
     GuestConsole console(Caller caller, String type, long id, String kind, List<String> arguments)
             throws GuestException, InterruptedException;
+
+    /** Performs {@link #configure} in a task, for a change that imports disks, and returns the UPID. */
+    default String configureInTask(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    /** Creates a full clone of a stopped guest or a template, and returns the UPID. Nothing remains if the task fails. */
+    default String copy(Caller caller, String type, long id, long newId, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    /** Converts a stopped guest to a template, and returns the UPID. */
+    default String convertToTemplate(Caller caller, String type, long id) throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    /** Grows the {@code disk} of a running or stopped guest to a {@code size}, and returns the UPID. */
+    default String resize(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    /** Writes stopped guests to archives as {@code vzdump} does, and returns the UPID. {@link #create} restores them. */
+    default String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    private static GuestException unsupported() {
+        return new GuestException(
+                GuestException.Kind.UNSUPPORTED, "this operation needs a newer bundle org.quorate.guest; update it");
+    }
 }

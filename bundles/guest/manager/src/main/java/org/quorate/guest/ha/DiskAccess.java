@@ -89,8 +89,8 @@ record DiskAccess(
     /** Returns the disks of which another node can have only a copy. */
     List<GuestDisk> unshared() throws FormatException {
         return disks().stream()
-                .filter(disk ->
-                        storage(disk).filter(storage -> !storage.isShared()).isPresent())
+                .filter(disk -> !disk.isCloudInit()
+                        && storage(disk).filter(storage -> !storage.isShared()).isPresent())
                 .toList();
     }
 
@@ -114,7 +114,7 @@ record DiskAccess(
         if (storage == null || !storage.isOn(node)) {
             return Optional.of("the storage of " + name + " is not available there");
         }
-        if (storage.isShared() || disk.flag("shared", false)) {
+        if (storage.isShared() || disk.flag("shared", false) || disk.isCloudInit()) {
             return Optional.empty();
         }
         if (disk.isCdrom()) {

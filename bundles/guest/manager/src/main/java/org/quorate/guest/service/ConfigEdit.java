@@ -119,6 +119,7 @@ final class ConfigEdit {
     private boolean isMissing(GuestDisk disk) throws InterruptedException {
         try {
             return disk.volumeId().isPresent()
+                    && !disk.isCloudInit()
                     && host.volumes().find(disk.volume()).isEmpty();
         } catch (StorageException _) {
             return true; // Its storage is not available here.
@@ -149,6 +150,9 @@ final class ConfigEdit {
         var detached = new ArrayList<String>();
         for (var disk : Disks.live(file.config())) {
             if (Disks.isOwned(guest, disk) && !isReferenced(Disks.live(editor.config()), disk.volume())) {
+                if (disk.isCloudInit()) {
+                    discarded.add(disk.volume()); // It has no data of its own.
+                }
                 var key = freeUnusedKey();
                 set(key, disk.volume(), false);
                 if (!discarded.contains(disk.volume())) {
@@ -196,7 +200,7 @@ final class ConfigEdit {
         return disks.stream().anyMatch(disk -> disk.volume().equals(volume));
     }
 
-    private String freeUnusedKey() throws GuestException {
+    String freeUnusedKey() throws GuestException {
         var used = editor.config().current().values();
         return IntStream.range(0, MAX_UNUSED)
                 .mapToObj(number -> "unused" + number)

@@ -48,8 +48,22 @@ record ContainedRuntime(GuestRuntime plugin) {
         run("initialize", COPY, () -> plugin.initialize(guest, key, log));
     }
 
-    void install(GuestSpec guest, Path template, Consumer<String> log) throws GuestException, InterruptedException {
-        run("install", COPY, () -> plugin.install(guest, template, log));
+    void install(GuestSpec guest, Path template, Map<String, String> credentials, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        run("install", COPY, () -> plugin.install(guest, template, credentials, log));
+    }
+
+    void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        run("resize", COPY, () -> plugin.resize(guest, key, bytes, log));
+    }
+
+    Optional<String> layout(GuestSpec guest) throws GuestException, InterruptedException {
+        return call("layout", CHANGE, () -> plugin.layout(guest));
+    }
+
+    void adoptLayout(GuestSpec guest, String layout) throws GuestException, InterruptedException {
+        run("adoptLayout", CHANGE, () -> plugin.adoptLayout(guest, layout));
     }
 
     void start(GuestSpec guest, Consumer<String> log) throws GuestException, InterruptedException {

@@ -10,12 +10,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.access.Caller;
-import org.quorate.access.Pool;
-import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.StorageConfig;
@@ -28,10 +25,10 @@ final class Creation {
 
     private final GuestHost host;
     private final GuestId guest;
-    private final Memberships memberships;
-    private final Optional<String> pool;
+    private final NewGuest claim;
+    private final Map<String, String> credentials = new TreeMap<>();
     private final Optional<GuestDisk> template;
-    private final boolean start;
+    private final NewGuest.Completion completion;
     private final Map<String, String> settings;
     private final NewVolumes volumes;
 
@@ -39,21 +36,16 @@ final class Creation {
             throws GuestException, InterruptedException {
         this.host = host;
         this.guest = guest;
-        this.memberships = memberships;
         var parameters = new Parameters(guest, request);
-        pool = parameters.text("pool");
-        if (pool.isPresent() && !pool.get().matches(Pool.NAME)) {
-            throw parameters.invalid("'" + pool.get() + "' is not the name of a pool");
+        claim = new NewGuest(host, memberships, caller, guest, parameters);
+        completion = claim.startIfRequested(parameters);
+        var storage = parameters.storage().orElse(StorageConfig.LOCAL);
+        // Clients send these flags of a restore with every creation. An existing guest is refused regardless.
+        for (var flag : List.of("force", "restore", "unique")) {
+            parameters.flag(flag, false);
         }
-        var privileges = new Privileges(caller, guest, pool, host.files());
-        privileges.require("VM.Allocate");
-        if (guest.id() < GuestId.MIN || guest.id() > GuestId.MAX) {
-            throw parameters.invalid("the ID must be from " + GuestId.MIN + " to " + GuestId.MAX);
-        }
-        start = parameters.flag("start", false);
-        var storage = parameters.text("storage").orElse(StorageConfig.LOCAL);
-        if (!storage.matches(StorageConfig.ID)) {
-            throw parameters.invalid("'" + storage + "' is not the ID of a storage");
+        for (var key : guest.isVm() ? List.<String>of() : Settings.CREDENTIALS) {
+            parameters.text(key).ifPresent(value -> credentials.put(key, value));
         }
         template = guest.isVm()
                 ? Optional.empty()
@@ -66,27 +58,21 @@ final class Creation {
         // A size without a storage uses the default storage.
         requested.replaceAll((key, value) ->
                 GuestDisk.isDisk(guest.type(), key) && value.matches("[0-9.]+(,.*)?") ? storage + ":" + value : value);
-        settings = new Settings(guest, DatacenterConfig.parse(host.files().bytes(DatacenterConfig.FILE)))
-                .normalize(requested);
-        authorize(privileges);
+        settings = Settings.of(host, guest).normalize(requested);
+        authorize(claim.privileges());
+        CloudInit.hashPassword(settings, Map.of());
         addDefaults();
-        volumes = new NewVolumes(host, guest);
+        volumes = claim.volumes();
         check();
     }
 
     private void authorize(Privileges privileges) throws GuestException {
-        for (var setting : settings.entrySet()) {
-            privileges.requireChange(
-                    setting.getKey(), List.of("", setting.getValue()), "1".equals(settings.get("unprivileged")));
-        }
+        privileges.requireCreation(settings);
         for (var disk : Disks.valid(guest.type(), settings)) {
             privileges.requireVolume(disk, false);
         }
         if (template.isPresent()) {
             privileges.requireVolume(template.get(), false);
-        }
-        if (start) {
-            privileges.require("VM.PowerMgmt");
         }
     }
 
@@ -99,7 +85,7 @@ final class Creation {
         settings.putIfAbsent("smbios1", "uuid=" + UUID.randomUUID());
         settings.putIfAbsent("vmgenid", UUID.randomUUID().toString());
         var drives = Disks.valid(guest.type(), settings).stream()
-                .filter(disk -> disk.key().matches("(ide|sata|scsi|virtio)[0-9]+"))
+                .filter(disk -> disk.key().matches("(ide|sata|scsi|virtio)[0-9]+") && !disk.isCloudInit())
                 .toList();
         var order = Stream.of(false, true)
                 .flatMap(cd ->
@@ -112,10 +98,10 @@ final class Creation {
     }
 
     private void check() throws GuestException, InterruptedException {
-        host.files().sync(guest);
-        host.files().requireUnused(guest);
-        if (pool.isPresent()) {
-            memberships.requirePool(guest, pool.get());
+        claim.check();
+        if (template.isEmpty() && !credentials.isEmpty()) {
+            throw guest.error(
+                    Kind.INVALID, "password and ssh-public-keys need ostemplate; an existing rootfs is not changed");
         }
         if (!guest.isVm()) {
             var rootfs = Disks.parse(guest, "rootfs", settings.getOrDefault("rootfs", ""));
@@ -154,95 +140,23 @@ final class Creation {
         }
     }
 
-    /** Claims the ID and starts the task, which takes over the reservation. */
-    String submit(GuestTasks tasks, Caller caller) throws GuestException, InterruptedException {
-        var reserved = host.reserve(guest, "create", GuestHost.BUSY_TIMEOUT);
-        boolean submitted = false;
-        try {
-            if (host.activity(guest).isPresent()) {
-                throw guest.error(
-                        Kind.CONFLICT, "a guest with this ID still has a process; stop it, or choose another ID");
-            }
-            var claim = host.files().create(guest);
-            try {
-                host.reservations().passTo(guest, null);
-                var upid = tasks.run(guest.taskType("create"), guest, caller, log -> perform(reserved, claim, log));
-                submitted = true;
-                return upid;
-            } catch (GuestException e) {
-                host.files().delete(guest, claim.path());
-                throw e;
-            }
-        } finally {
-            if (!submitted) {
-                reserved.close();
-            }
-        }
+    String submit(GuestTasks tasks) throws GuestException, InterruptedException {
+        return claim.submit(tasks, "create", guest, this::build, completion);
     }
 
-    private void perform(ReservedGuest reserved, GuestFile claim, Consumer<String> log)
-            throws GuestException, InterruptedException {
-        try (reserved) {
-            host.reservations().passTo(guest, Thread.currentThread());
-            build(claim, log);
-            host.record(guest, "created", Severity.INFO, guest + " was created");
-            if (start) {
-                try {
-                    reserved.start(log);
-                } catch (GuestException e) {
-                    throw new GuestException(e.kind(), guest + " was created, but did not start: " + e.getMessage(), e);
-                }
-            }
+    private Blueprint build(Consumer<String> log) throws GuestException, InterruptedException {
+        volumes.allocate(settings, spec(Map.of(), Map.of()), log);
+        if (template.isPresent()) {
+            // The archive must not be unpacked into an existing volume or a directory of the host.
+            var fresh = new TreeMap<>(settings);
+            fresh.keySet()
+                    .removeIf(key -> GuestDisk.isDisk(guest.type(), key)
+                            && !volumes.allocated().containsKey(key));
+            host.runtime(guest.type())
+                    .install(spec(fresh, volumes.allocated()), templatePath(template.get()), credentials, log);
         }
-    }
-
-    private void build(GuestFile claim, Consumer<String> log) throws GuestException, InterruptedException {
-        boolean mayBeWritten = false;
-        try {
-            volumes.allocate(settings, spec(Map.of(), Map.of()), log);
-            if (template.isPresent()) {
-                // The archive must not be unpacked into an existing volume or a directory of the host.
-                var fresh = new TreeMap<>(settings);
-                fresh.keySet()
-                        .removeIf(key -> GuestDisk.isDisk(guest.type(), key)
-                                && !volumes.allocated().containsKey(key));
-                host.runtime(guest.type()).install(spec(fresh, volumes.allocated()), templatePath(template.get()), log);
-            }
-            var edit = new ConfigEdit(host, claim);
-            edit.delete("lock", false, false);
-            for (var setting : settings.entrySet()) {
-                edit.set(setting.getKey(), setting.getValue(), false);
-            }
-            if (pool.isPresent()) {
-                memberships.addToPool(guest, pool.get());
-            }
-            mayBeWritten = true;
-            edit.write(log);
-        } catch (GuestException | InterruptedException | RuntimeException e) {
-            rollBack(claim, mayBeWritten, log);
-            throw e;
-        }
-    }
-
-    private void rollBack(GuestFile claim, boolean mayBeWritten, Consumer<String> log) throws InterruptedException {
-        if (!mayBeWritten) {
-            volumes.rollBack(log);
-        }
-        try {
-            if (pool.isPresent()) {
-                memberships.removeFromPools(guest);
-            }
-            host.files().delete(guest, claim.path());
-            if (mayBeWritten) {
-                volumes.rollBack(log);
-            }
-        } catch (GuestException e) {
-            // Deleting the unreferenced disks would also delete those that existed before this request.
-            log.accept(e.getMessage() + "; if the guest still has 'lock: create', run "
-                    + guest.command("destroy", "--skiplock 1"));
-            if (mayBeWritten) {
-                volumes.allocated().values().forEach(volume -> log.accept("then run 'pvesm free " + volume.id() + "'"));
-            }
-        }
+        var blueprint = new Blueprint(guest, new byte[0], new byte[0], Optional.empty());
+        blueprint.set(settings);
+        return blueprint;
     }
 }

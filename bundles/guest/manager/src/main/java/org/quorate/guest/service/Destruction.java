@@ -92,7 +92,7 @@ final class Destruction {
                     throw guest.error(Kind.FAILED, e.getMessage() + "; correct this and destroy the guest again");
                 }
             }
-            host.files().delete(guest, "firewall/" + guest.id() + ".fw");
+            host.files().delete(guest, guest.firewallPath());
             memberships.removeAccess(guest);
             host.files().delete(guest, file.path());
             host.record(guest, "destroyed", Severity.INFO, guest + " was destroyed");
@@ -118,7 +118,7 @@ final class Destruction {
                 if (storage.isOn(host.files().node())
                         && !storage.section().isSet("disable")
                         && !Collections.disjoint(storage.content(), Set.of("images", "rootdir"))) {
-                    host.volumes().list(storage.id()).stream()
+                    search(storage.id(), log).stream()
                             .map(Volume::id)
                             .filter(id -> Disks.isOwned(guest, new GuestDisk("unused0", id, Map.of())))
                             .forEach(volumes::add);
@@ -128,5 +128,14 @@ final class Destruction {
             throw guest.error(Kind.FAILED, e.getMessage() + "; nothing was deleted");
         }
         return volumes;
+    }
+
+    private List<Volume> search(String storage, Consumer<String> log) throws InterruptedException {
+        try {
+            return host.volumes().list(storage);
+        } catch (StorageException e) {
+            log.accept("unreferenced disks may remain: " + e.getMessage());
+            return List.of();
+        }
     }
 }

@@ -85,6 +85,19 @@ final class Disks {
         return imageOwner(disk).equals(Optional.of(guest.id()));
     }
 
+    /** Returns whether a drive has a volume on a storage that the guest writes to. */
+    static boolean hasData(GuestDisk disk) {
+        return disk.volumeId().isPresent() && !disk.isCdrom();
+    }
+
+    static boolean isFirmwareState(GuestDisk disk) {
+        return disk.key().equals("efidisk0") || disk.key().equals("tpmstate0");
+    }
+
+    static boolean requestsCloudInit(GuestDisk disk) {
+        return disk.volumeId().map(VolumeId::name).equals(Optional.of("cloudinit"));
+    }
+
     /** Returns whether all nodes see the same data under a disk's name. */
     static boolean isShared(GuestDisk disk, StorageConfig storages) {
         return disk.flag("shared", false)

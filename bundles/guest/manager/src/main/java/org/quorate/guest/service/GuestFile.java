@@ -1,6 +1,7 @@
 package org.quorate.guest.service;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -48,6 +49,13 @@ final class GuestFile {
 
     boolean isSet(String flag) {
         return config.current().flag(flag).orElse(false);
+    }
+
+    void requireDigest(Optional<String> digest) throws GuestException {
+        if (digest.isPresent() && !digest.get().equals(config.digest())) {
+            throw guest.error(
+                    Kind.CONFLICT, "the configuration has changed since it was read (digest mismatch); read it again");
+        }
     }
 
     void requireUnlocked() throws GuestException {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.ReplicaGuard;
@@ -120,6 +121,10 @@ record GuestFiles(ClusterTree tree, String node) {
         return content(guest.type().path(owner, guest.id())).map(content -> new GuestFile(guest, owner, content));
     }
 
+    DatacenterConfig datacenter() throws GuestException {
+        return DatacenterConfig.parse(bytes(DatacenterConfig.FILE));
+    }
+
     /** Reads any file; a missing one is empty. */
     byte[] bytes(String path) throws GuestException {
         return content(path).orElse(new byte[0]);
@@ -136,11 +141,11 @@ record GuestFiles(ClusterTree tree, String node) {
         }
     }
 
-    /** Claims an ID in the whole cluster, with a file that holds only {@code lock: create}. */
-    GuestFile create(GuestId guest) throws GuestException, InterruptedException {
+    /** Claims an ID in the whole cluster, with a file that holds only a lock. */
+    GuestFile create(GuestId guest, String lock) throws GuestException, InterruptedException {
         sync(guest);
         requireUnused(guest);
-        var content = "lock: create\n".getBytes(UTF_8);
+        var content = ("lock: " + lock + "\n").getBytes(UTF_8);
         var file = new GuestFile(guest, node, content);
         try {
             delete(guest, ReplicaGuard.LINEAGE + "/" + guest.id()); // Any replica belongs to an earlier guest.
@@ -190,6 +195,16 @@ record GuestFiles(ClusterTree tree, String node) {
             throw guest.error(Kind.CONFLICT, e);
         }
         await(guest, tree.rename(guest.type().path(from, guest.id()), target));
+    }
+
+    /** Writes a file of a guest other than its configuration. */
+    void put(GuestId guest, String path, byte[] content) throws GuestException, InterruptedException {
+        try {
+            createDirectory(path);
+        } catch (TreeException e) {
+            throw failure(guest, e);
+        }
+        await(guest, tree.put(path, content));
     }
 
     /** Deletes a file of a guest if it exists. */

@@ -1,5 +1,6 @@
 package org.quorate.guest.service;
 
+import java.io.IOException;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestType;
@@ -25,6 +26,10 @@ record GuestId(GuestType type, long id) {
         return "/vms/" + id;
     }
 
+    String firewallPath() {
+        return "firewall/" + id + ".fw";
+    }
+
     String haId() {
         return type.haId(id);
     }
@@ -46,6 +51,14 @@ record GuestId(GuestType type, long id) {
     /** Reports the failure of another service in that service's words. */
     GuestException error(Kind kind, Exception cause) {
         return new GuestException(kind, this + ": " + cause.getMessage(), cause);
+    }
+
+    /** Reports an I/O error. A channel reports an interrupt as such an error, and the pending interrupt would prevent a rollback. */
+    GuestException failure(String action, IOException cause) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return new GuestException(Kind.FAILED, this + ": " + action + ": " + cause.getMessage(), cause);
     }
 
     @Override

@@ -20,11 +20,13 @@ import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.Guests;
+import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.ha.HighAvailability;
 import org.quorate.health.Finding;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.tasks.Tasks;
 import org.quorate.threads.Supervised;
@@ -43,6 +45,8 @@ public final class GuestManager implements Guests, HealthCheck {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Accounts accounts;
 
+    private volatile Supplier<Optional<DiskImages>> images = Optional::empty;
+    private final VolumeStreams streams = new VolumeStreams(() -> images.get());
     private final GuestHost host;
     private final GuestTasks tasks;
     private final Memberships memberships;
@@ -60,6 +64,7 @@ public final class GuestManager implements Guests, HealthCheck {
             @Reference Demands demands) {
         this(local.host(), tasks, boot.record(), Thread::sleep);
         ha = () -> demands.find(HighAvailability.class);
+        images = () -> demands.find(DiskImages.class);
         if (boot.startsGuests()) {
             coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
         }
@@ -98,7 +103,39 @@ public final class GuestManager implements Guests, HealthCheck {
     @Override
     public String create(Caller caller, String type, long id, Map<String, String> parameters)
             throws GuestException, InterruptedException {
-        return new Creation(host, memberships, caller, GuestId.of(type, id), parameters).submit(tasks, caller);
+        var guest = GuestId.of(type, id);
+        return Restoration.isRequested(guest, parameters)
+                ? new Restoration(host, memberships, streams, caller, guest, parameters).submit(tasks)
+                : new Creation(host, memberships, caller, guest, parameters).submit(tasks);
+    }
+
+    @Override
+    public String copy(Caller caller, String type, long id, long newId, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        return new Cloning(host, memberships, caller, GuestId.of(type, id), newId, parameters).submit(tasks);
+    }
+
+    @Override
+    public String convertToTemplate(Caller caller, String type, long id) throws GuestException, InterruptedException {
+        return new TemplateConversion(host, memberships, GuestId.of(type, id)).submit(tasks, caller);
+    }
+
+    @Override
+    public String resize(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        var guest = GuestId.of(type, id);
+        return tasks.run("resize", guest, caller, new Resizing(host, caller, guest, parameters)::perform);
+    }
+
+    @Override
+    public String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
+        return new Backup(host, streams, caller, parameters).submit(tasks, caller);
+    }
+
+    @Override
+    public String configureInTask(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        return new Reconfiguration(host, caller, GuestId.of(type, id), parameters).submit(tasks);
     }
 
     @Override

@@ -171,6 +171,7 @@ final class GuestMonitor {
             if (host.activity(guest).isEmpty()) {
                 if (exited && host.active().guests().contains(guest)) {
                     host.record(guest, "exited", org.quorate.events.Severity.INFO, guest + " stopped by itself");
+                    new Snippets(host, guest).runHook("post-stop", _ -> {});
                 }
                 new ReservedGuest(host, guest).cleanUp(_ -> {});
             }

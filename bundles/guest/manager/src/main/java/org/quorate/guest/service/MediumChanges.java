@@ -39,7 +39,7 @@ final class MediumChanges {
             return Optional.empty();
         }
         var requested = Disks.parse(guest, key, value);
-        if (!requested.isCdrom()) {
+        if (!requested.isCdrom() || requested.isCloudInit() || drive.get().isCloudInit()) {
             return Optional.empty();
         }
         var loaded = drive.get().withVolume(requested.volume());

@@ -2,6 +2,7 @@ package org.quorate.guest.service;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.StorageConfig;
+import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 
@@ -20,27 +22,48 @@ import org.quorate.storage.Volume;
 final class NewVolumes {
     private static final Logger LOG = System.getLogger(NewVolumes.class.getName());
 
+    private static final long TPM_BYTES = 4 << 20;
+    private static final long ARM_EFI_BYTES = 64 << 20;
+
     private final GuestHost host;
     private final GuestId guest;
     private final Map<String, Volume> allocated = new TreeMap<>();
 
-    NewVolumes(GuestHost host, GuestId guest) {
+    private final Map<String, ImportSource> imports = new TreeMap<>();
+    private final Listener listener;
+
+    /** Learns of a volume before it is filled. */
+    @FunctionalInterface
+    interface Listener {
+        void allocated(Volume volume) throws GuestException, InterruptedException;
+    }
+
+    NewVolumes(GuestHost host, GuestId guest, Listener listener) {
+        this.listener = listener;
         this.host = host;
         this.guest = guest;
     }
 
     /** Checks the disks among some settings, and adds the size to each that exists and the type to a new EFI disk. Changes no storage. */
     void check(Map<String, String> settings) throws GuestException, InterruptedException {
+        new Snippets(host, guest).hook(settings);
         for (var disk : Disks.valid(guest.type(), settings)) {
             try {
-                if (disk.requestedBytes().isPresent()) {
+                if (ImportSource.of(disk).isPresent()) {
+                    settings.put(disk.key(), checkImport(disk).format());
+                } else if (Disks.requestsCloudInit(disk)) {
+                    if (!disk.key().matches("(ide|sata|scsi)[0-9]+")) {
+                        throw invalid(disk, "a cloud-init drive must be ideN, sataN or scsiN of a VM");
+                    }
+                    requireStorage(disk, disk.volumeId().orElseThrow().storage());
+                } else if (disk.requestedBytes().isPresent()) {
                     checkRequest(disk);
                     if (disk.key().equals("efidisk0") && !disk.options().containsKey("efitype")) {
                         // A missing efitype means 2m, for which Debian 13 has no firmware.
                         settings.put(
                                 disk.key(), disk.withOption("efitype", "4m").format());
                     }
-                } else if (!disk.isEmpty()) {
+                } else if (!disk.isEmpty() && !(disk.isCloudInit() && Disks.isOwned(guest, disk))) {
                     settings.put(disk.key(), checkExisting(disk).format());
                 }
             } catch (StorageException e) {
@@ -56,7 +79,25 @@ final class NewVolumes {
         if (guest.isVm() && bytes(disk) == 0) {
             throw invalid(disk, "the size must be greater than 0 GiB");
         }
-        var id = disk.volumeId().orElseThrow().storage();
+        requireStorage(disk, disk.volumeId().orElseThrow().storage());
+    }
+
+    private GuestDisk checkImport(GuestDisk disk) throws GuestException, StorageException, InterruptedException {
+        if (!guest.isVm()
+                || disk.isCdrom()
+                || disk.key().equals("vmstate")
+                || disk.requestedBytes().orElse(-1) != 0) {
+            throw invalid(disk, "import-from needs a disk of a VM, in the form STORAGE:0,import-from=SOURCE");
+        }
+        requireStorage(disk, disk.volumeId().orElseThrow().storage());
+        var source = new ImportSource(host, guest, ImportSource.of(disk).orElseThrow());
+        source.check();
+        imports.put(disk.key(), source);
+        return disk.withOption(ImportSource.OPTION, "");
+    }
+
+    /** Checks that a storage takes the disks of this type of guest. */
+    void requireStorage(GuestDisk disk, String id) throws GuestException {
         var content = guest.isVm() ? "images" : "rootdir";
         var storage = StorageConfig.parse(host.files().bytes(StorageConfig.FILE))
                 .find(id)
@@ -73,6 +114,9 @@ final class NewVolumes {
         if (disk.volumeId().isEmpty() && !disk.isHostPath()) {
             throw invalid(
                     disk, "'" + disk.volume() + "' is not a volume; use STORAGE:NAME, STORAGE:GiB or an absolute path");
+        }
+        if (disk.isCloudInit()) {
+            throw invalid(disk, disk.volume() + " is the cloud-init drive of another guest; use STORAGE:cloudinit");
         }
         var volume = Disks.requireExisting(host.volumes(), guest, disk);
         if (disk.volumeId().isPresent()) {
@@ -97,46 +141,132 @@ final class NewVolumes {
      */
     void allocate(Map<String, String> settings, GuestSpec base, Consumer<String> log)
             throws GuestException, InterruptedException {
+        var blank = new ArrayList<String>();
         for (var disk : Disks.valid(guest.type(), settings)) {
-            if (disk.requestedBytes().isEmpty()) {
-                continue;
-            }
-            try {
-                var storage = disk.volumeId().orElseThrow().storage();
-                var volume = allocate(storage, disk);
-                allocated.put(disk.key(), volume);
-                log.accept(disk.key() + ": allocated " + volume.id());
+            var storage = disk.volumeId().map(VolumeId::storage).orElse("");
+            var source = imports.get(disk.key());
+            if (source != null) {
+                settings.put(disk.key(), source.copy(disk, this, log).format());
+            } else if (Disks.requestsCloudInit(disk)) {
+                settings.put(disk.key(), addCloudInit(disk, storage, log).format());
+            } else if (disk.requestedBytes().isPresent()) {
+                var format = Optional.ofNullable(disk.options().get("format"));
+                boolean arm = "aarch64"
+                        .equals(settings.getOrDefault("arch", base.settings().get("arch")));
+                long bytes = arm && disk.key().equals("efidisk0") ? ARM_EFI_BYTES : bytes(disk);
                 settings.put(
                         disk.key(),
-                        disk.withVolume(volume.id())
-                                .withOption("format", "")
-                                .withSize(volume.bytes())
-                                .format());
-                host.active().add(guest, List.of(volume.id()));
-                allocated.put(disk.key(), host.volumes().activate(volume.id()));
-            } catch (StorageException e) {
-                throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+                        attach(disk, add(disk, storage, format, bytes, log)).format());
+                blank.add(disk.key());
             }
         }
         var all = new TreeMap<>(base.settings());
         all.putAll(settings);
-        for (var key : allocated.keySet()) {
+        for (var key : blank) {
             host.runtime(guest.type()).initialize(new GuestSpec(guest.id(), all, base.raw(), allocated), key, log);
         }
     }
 
+    /** Allocates and activates an empty volume for a drive. For a container, the size 0 creates a directory. */
+    Volume add(GuestDisk disk, String storage, Optional<String> format, long bytes, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var effective = guest.isVm()
+                ? format.or(() -> Optional.of("raw").filter(_ -> Disks.isFirmwareState(disk)))
+                : Optional.of(bytes == 0 ? "subvol" : "raw");
+        try {
+            // swtpm shortens its file, but needs the whole size on a block device.
+            var volume = allocate(
+                    storage, effective, Math.max(wholeBlocks(bytes), disk.key().equals("tpmstate0") ? TPM_BYTES : 0));
+            register(disk, volume, log);
+            var active = host.volumes().activate(volume.id());
+            allocated.put(disk.key(), active);
+            return active;
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+        }
+    }
+
+    /** Copies an active volume, by default in its own format, and returns the drive with the copy. */
+    GuestDisk addCopy(
+            GuestDisk disk,
+            String storage,
+            Optional<String> format,
+            Volume source,
+            long bytesPerSecond,
+            Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var wanted = format.filter(_ -> !Disks.isFirmwareState(disk)).orElse(source.format());
+        var volume = add(disk, storage, formatOn(storage, wanted), source.bytes(), log);
+        if (format.isPresent() && !volume.format().equals(wanted)) {
+            log.accept(disk.key() + ": storage '" + storage + "' holds only " + volume.format() + " volumes");
+        }
+        try {
+            host.volumes().copy(source, volume, bytesPerSecond, log);
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+        }
+        return attach(disk.withOption("shared", ""), volume);
+    }
+
+    /** Returns a format if the storage holds files, and so offers a choice. */
+    Optional<String> formatOn(String storage, String format) throws GuestException {
+        return StorageConfig.parse(host.files().bytes(StorageConfig.FILE))
+                .find(storage)
+                .filter(found -> found.path().isPresent())
+                .map(_ -> format);
+    }
+
+    /** Returns the drive with the guest's cloud-init volume on a storage, which is allocated unless it exists. */
+    GuestDisk addCloudInit(GuestDisk disk, String storage, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        var drive = disk.withOption("format", "").withOption("size", "");
+        try {
+            for (var volume : host.volumes().list(storage)) {
+                var existing = drive.withVolume(volume.id());
+                if (existing.isCloudInit() && Disks.isOwned(guest, existing)) {
+                    return existing;
+                }
+            }
+            var name = Optional.of("vm-" + guest.id() + "-cloudinit");
+            var volume = host.volumes().allocate(storage, guest.id(), name, Optional.of("raw"), CloudInit.VOLUME_BYTES);
+            register(disk, volume, log);
+            return drive.withVolume(volume.id());
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+        }
+    }
+
+    private void register(GuestDisk disk, Volume volume, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        allocated.put(disk.key(), volume);
+        log.accept(disk.key() + ": allocated " + volume.id());
+        listener.allocated(volume);
+        host.active().add(guest, List.of(volume.id()));
+    }
+
+    /** Returns a drive with a new volume. */
+    static GuestDisk attach(GuestDisk disk, Volume volume) {
+        var drive = disk.withVolume(volume.id()).withOption("format", "");
+        return disk.isUnused() ? drive : drive.withSize(volume.bytes());
+    }
+
+    /** Rounds a size up as direct I/O needs it. */
+    static long wholeBlocks(long bytes) {
+        return Math.ceilDiv(bytes, 4096) * 4096;
+    }
+
     /** Skips the names that the configuration has. After a recovery, their volumes can exist only on the failed node. */
-    private Volume allocate(String storage, GuestDisk disk)
+    private Volume allocate(String storage, Optional<String> format, long bytes)
             throws GuestException, StorageException, InterruptedException {
         var taken = host.files().find(guest.id()).map(file -> Disks.all(file.config())).orElse(List.of()).stream()
                 .map(GuestDisk::volume)
                 .toList();
-        var volume = host.volumes().allocate(storage, guest.id(), Optional.empty(), format(disk), bytes(disk));
+        var volume = host.volumes().allocate(storage, guest.id(), Optional.empty(), format, bytes);
         if (!taken.contains(volume.id())) {
             return volume;
         }
         try {
-            return allocate(storage, disk); // The storage chooses the next name while this one exists.
+            return allocate(storage, format, bytes); // The storage chooses the next name while this one exists.
         } finally {
             host.volumes().free(volume.id());
         }
@@ -147,20 +277,14 @@ final class NewVolumes {
         return allocated;
     }
 
-    private Optional<String> format(GuestDisk disk) {
-        if (!guest.isVm()) {
-            return Optional.of(bytes(disk) == 0 ? "subvol" : "raw");
-        }
-        return Optional.ofNullable(
-                disk.options().getOrDefault("format", disk.key().equals("efidisk0") ? "raw" : null));
-    }
-
-    /** As in Proxmox VE, the firmware determines the size of its variable store. */
+    /** As in Proxmox VE, the EFI variables and the TPM state have fixed sizes. */
     private static long bytes(GuestDisk disk) {
         if (disk.key().equals("efidisk0")) {
             return ("4m".equals(disk.options().get("efitype")) ? 528 : 128) * 1024L;
         }
-        return disk.requestedBytes().orElseThrow();
+        return disk.key().equals("tpmstate0")
+                ? TPM_BYTES
+                : disk.requestedBytes().orElseThrow();
     }
 
     /** Deletes the new volumes, and reports those that remain. */

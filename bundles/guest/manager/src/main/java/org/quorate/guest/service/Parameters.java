@@ -11,6 +11,7 @@ import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.Spelling;
+import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.Values;
 
 /** Consumes the parameters of a request, so that an unknown one can be refused. */
@@ -47,6 +48,39 @@ final class Parameters {
             throw invalid(name + " must be a number of seconds from 0 to " + MAX_SECONDS);
         }
         return text.map(Long::parseLong).map(Duration::ofSeconds).orElse(fallback);
+    }
+
+    Optional<String> choice(String name, String... values) throws GuestException {
+        var text = text(name);
+        if (text.isPresent() && !List.of(values).contains(text.get())) {
+            throw invalid(name + " must be one of " + String.join(", ", values));
+        }
+        return text;
+    }
+
+    Optional<String> storage() throws GuestException {
+        var id = text("storage");
+        if (id.isPresent() && !id.get().matches(StorageConfig.ID)) {
+            throw invalid("'" + id.get() + "' is not the ID of a storage");
+        }
+        return id;
+    }
+
+    /** Returns {@code bwlimit}, or else the limit of datacenter.cfg for an operation, in bytes per second; 0 is unlimited. */
+    long bandwidth(String operation, Caller caller, GuestFiles files) throws GuestException {
+        long configured = files.datacenter().bandwidthLimit(operation);
+        var text = text("bwlimit");
+        if (text.isEmpty()) {
+            return configured;
+        }
+        if (!text.get().matches("[0-9]{1,12}")) {
+            throw invalid("bwlimit must be a whole number of KiB per second");
+        }
+        long requested = Long.parseLong(text.get()) * 1024;
+        if (configured > 0 && (requested == 0 || requested > configured)) {
+            Privileges.require(caller, "/", "Sys.Modify");
+        }
+        return requested;
     }
 
     boolean skipLock(Caller caller) throws GuestException {

@@ -31,8 +31,9 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
             "VM.Config.Memory", "allow-ksm balloon memory shares",
             "VM.Config.Disk", "boot bootdisk vmstatestorage",
             "VM.Config.Network", "net",
-            "VM.Config.HWType", "acpi audio hotplug kvm machine scsihw serial smbios tablet vga watchdog",
-            "VM.Config.Cloudinit", "cipassword citype ciupgrade ciuser ipconfig nameserver searchdomain sshkeys",
+            "VM.Config.HWType", "acpi audio hotplug kvm machine rng scsihw serial smbios tablet vga watchdog",
+            "VM.Config.Cloudinit",
+                    "cicustom cipassword citype ciupgrade ciuser ipconfig nameserver searchdomain sshkeys",
             "VM.Config.Options", """
                     agent autostart bios description freeze keyboard localtime migrate_downtime migrate_speed name onboot
                     ostype protection reboot startdate startup tags tdf template vmgenid"""));
@@ -117,9 +118,26 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
             require(caller, "/", "Sys.Modify");
         } else if (key.equals("features")) {
             requireFeatures(values, unprivileged);
+        } else if (key.equals("cicustom") && !values.getLast().equals(values.getFirst())) {
+            for (var snippet : Snippets.custom(values.getLast())) {
+                requireVolume(snippet, false);
+            }
+        } else if (key.startsWith("rng") && present.stream().anyMatch(value -> value.contains("hwrng"))) {
+            requireRoot("connect " + key + " to a device of the host");
         } else if (key.equals("tags")) {
             requireTags(values);
         }
+    }
+
+    /** Checks the settings of a new guest, apart from access to their volumes. */
+    void requireCreation(Map<String, String> settings) throws GuestException {
+        for (var setting : settings.entrySet()) {
+            requireChange(setting.getKey(), List.of("", setting.getValue()), "1".equals(settings.get("unprivileged")));
+        }
+    }
+
+    void requireSpace(String storage) throws GuestException {
+        require(caller, "/storage/" + storage, "Datastore.AllocateSpace");
     }
 
     private void requireDisk(String key, List<String> values) throws GuestException {
@@ -129,6 +147,9 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
         for (var value : values) {
             var disk = Disks.parse(guest, key, value);
             require(guest.isVm() && disk.isCdrom() && !disk.isUnused() ? "VM.Config.CDROM" : "VM.Config.Disk");
+            if (disk.isCloudInit()) {
+                require("VM.Config.Cloudinit");
+            }
             if (!disk.isEmpty() && disk.volumeId().isEmpty()) {
                 requireRoot("change " + key + ", because it names a path or device of the host");
             }
@@ -151,12 +172,19 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
         }
         var storage = "/storage/" + id.get().storage();
         var owner = Disks.imageOwner(disk);
-        if (disk.requestedBytes().isPresent()) {
+        var source = ImportSource.of(disk);
+        if (source.isPresent()
+                && source.flatMap(Disks::imageOwner)
+                        .filter(other -> caller.may("VM.Clone", "/vms/" + other))
+                        .isEmpty()) {
+            requireVolume(source.get(), false);
+        }
+        if (disk.requestedBytes().isPresent() || (disk.isCloudInit() && !referenced)) {
             require(caller, storage, "Datastore.AllocateSpace");
         } else if (referenced && Disks.isOwned(guest, disk)) {
             require("VM.Config.Disk");
         } else if (!caller.may("Datastore.Allocate", storage)) {
-            if (owner.isEmpty() && !id.get().name().matches("(iso|vztmpl)/[^/]+")) {
+            if (owner.isEmpty() && !id.get().name().matches("(iso|vztmpl|import)/[^/]+")) {
                 require(caller, storage, "Datastore.Allocate");
             }
             require(caller, storage, "Datastore.AllocateSpace", "Datastore.Audit");
@@ -168,7 +196,7 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
         }
     }
 
-    private void requireBridge(String key, String value) throws GuestException {
+    void requireBridge(String key, String value) throws GuestException {
         var bridges = Settings.values(value, "bridge");
         if (bridges.size() > 1) {
             throw guest.error(Kind.INVALID, key + ": bridge is given twice; remove one");

@@ -16,7 +16,6 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.Spelling;
@@ -26,7 +25,7 @@ import org.quorate.pve.formats.Values;
 final class Reconfiguration {
     /** The keys that do not affect a running guest, and so are never pending. */
     private static final Pattern METADATA = Pattern.compile(
-            "description|lock|migrate_downtime|migrate_speed|name|onboot|protection|startup|tags|unused[0-9]+");
+            "description|hookscript|lock|migrate_downtime|migrate_speed|name|onboot|protection|startup|tags|unused[0-9]+");
 
     /** Enough to name every key. */
     private static final int MAX_LIST_CHARS = 8192;
@@ -52,8 +51,7 @@ final class Reconfiguration {
         digest = parameters.text("digest");
         force = parameters.flag("force", false);
         skipLock = parameters.skipLock(caller);
-        var datacenter = DatacenterConfig.parse(host.files().bytes(DatacenterConfig.FILE));
-        values = new Settings(guest, datacenter).normalize(parameters.rest());
+        values = Settings.of(host, guest).normalize(parameters.rest());
         if (keys().isEmpty()) {
             throw parameters.invalid("no change was requested; give a setting, delete or revert");
         }
@@ -102,6 +100,16 @@ final class Reconfiguration {
                 .toList();
     }
 
+    /** Checks the privileges and the volumes, and leaves the change to a task. */
+    String submit(GuestTasks tasks) throws GuestException, InterruptedException {
+        var file = host.files().committed(guest);
+        resolveCdrom(file);
+        authorize(file);
+        checkState(file, host.activity(guest).isPresent());
+        new NewVolumes(host, guest, _ -> {}).check(new TreeMap<>(values));
+        return tasks.run(guest.taskType("config"), guest, privileges.caller(), this::perform);
+    }
+
     void perform(Consumer<String> log) throws GuestException, InterruptedException {
         try (var _ = host.reserve(guest, "configure", GuestHost.BUSY_TIMEOUT)) {
             var file = host.files().committed(guest);
@@ -110,7 +118,8 @@ final class Reconfiguration {
             boolean running = host.activity(guest).isPresent();
             checkState(file, running);
             dropFromBootOrder(file);
-            var volumes = new NewVolumes(host, guest);
+            CloudInit.hashPassword(values, file.config().next().asText());
+            var volumes = new NewVolumes(host, guest, _ -> {});
             volumes.check(values);
             var next = checkResult(file);
 
@@ -170,10 +179,7 @@ final class Reconfiguration {
     }
 
     private void checkState(GuestFile file, boolean running) throws GuestException {
-        if (digest.isPresent() && !digest.get().equals(file.config().digest())) {
-            throw guest.error(
-                    Kind.CONFLICT, "the configuration has changed since it was read (digest mismatch); read it again");
-        }
+        file.requireDigest(digest);
         if (!skipLock) {
             file.requireUnlocked();
         }
@@ -194,7 +200,10 @@ final class Reconfiguration {
                             && !Disks.parse(guest, disk.key(), replacement)
                                     .volume()
                                     .equals(disk.volume()));
-            if (removed && file.isSet("protection") && (!disk.isCdrom() || Disks.isOwned(guest, disk))) {
+            if (removed
+                    && !disk.isCloudInit()
+                    && file.isSet("protection")
+                    && (!disk.isCdrom() || Disks.isOwned(guest, disk))) {
                 throw guest.error(
                         Kind.CONFLICT,
                         "protection forbids removing " + disk.key() + "; run " + guest.command("set", "--protection 0")

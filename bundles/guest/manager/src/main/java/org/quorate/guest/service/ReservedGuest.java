@@ -3,7 +3,9 @@ package org.quorate.guest.service;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -101,14 +103,36 @@ final class ReservedGuest implements GuestHandle {
         host.active().add(guest, disks.stream().map(GuestDisk::volume).toList());
         var volumes = new TreeMap<String, Volume>();
         for (var disk : disks) {
-            try {
-                requireExisting(disk);
-                volumes.put(disk.key(), host.volumes().activate(disk.volume()));
-            } catch (StorageException e) {
-                throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
-            }
+            volumes.put(disk.key(), activateRecorded(disk));
+        }
+        if (disks.stream().anyMatch(GuestDisk::isCloudInit)) {
+            volumes.putAll(new Snippets(host, guest).find(settings));
         }
         return new GuestSpec(guest.id(), settings, file.config().current().lxc(), volumes);
+    }
+
+    /** Activates one volume. The monitor deactivates it once the guest is stopped and no longer reserved. */
+    Volume activate(GuestDisk disk) throws GuestException, InterruptedException {
+        host.active().add(guest, List.of(disk.volume()));
+        return activateRecorded(disk);
+    }
+
+    private Volume activateRecorded(GuestDisk disk) throws GuestException, InterruptedException {
+        try {
+            var volumes = host.volumes();
+            if (disk.isCloudInit()
+                    && Disks.isOwned(guest, disk)
+                    && volumes.find(disk.volume()).isEmpty()
+                    && volumes.outage(disk.volume()).isEmpty()) {
+                var id = disk.volumeId().orElseThrow();
+                volumes.allocate(
+                        id.storage(), guest.id(), Optional.of(id.name()), Optional.empty(), CloudInit.VOLUME_BYTES);
+            }
+            requireExisting(disk);
+            return volumes.activate(disk.volume());
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, disk.key() + ": " + e.getMessage());
+        }
     }
 
     /** Blames the storage for a missing volume if that is not mounted. */
@@ -162,7 +186,7 @@ final class ReservedGuest implements GuestHandle {
         requireSupported(file, file.config().next().asText());
     }
 
-    private GuestFile applyPending(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+    GuestFile applyPending(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
         if (file.config().pending().isEmpty()
                 && file.config().pendingDeletions().isEmpty()) {
             return file;
@@ -173,8 +197,8 @@ final class ReservedGuest implements GuestHandle {
         return edit.commit(log);
     }
 
-    /** If this fails, the monitor deactivates the volumes once the reservation ends. */
-    private void launch(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+    /** Makes complete replicas the disks of a stopped guest, and refuses incomplete ones. */
+    void adoptReplicas(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
         try {
             if (guest.type() == GuestType.QEMU) {
                 host.replicas().beforeStart(file, log);
@@ -182,11 +206,22 @@ final class ReservedGuest implements GuestHandle {
         } catch (StorageException e) {
             throw guest.error(Kind.CONFLICT, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** If this fails, the monitor deactivates the volumes once the reservation ends. */
+    private void launch(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+        runHook("pre-start", log);
+        adoptReplicas(file, log);
         var spec = activate(file, file.settings());
         // Activation can block for minutes, during which the guest can be recovered on another node.
         host.files().committed(guest);
         requireNotCancelled();
         host.runtime(guest.type()).start(spec, log);
+        runHook("post-start", log);
+    }
+
+    void runHook(String phase, Consumer<String> log) throws GuestException, InterruptedException {
+        new Snippets(host, guest).runHook(phase, log);
     }
 
     @Override
@@ -204,9 +239,11 @@ final class ReservedGuest implements GuestHandle {
         if (paused && !force) {
             throw new GuestException(Kind.CONFLICT, guest + " is paused and cannot shut down; resume or stop it");
         }
+        runHook("pre-stop", log);
         boolean orderly = !paused && !(force && timeout.isZero()) && requestShutdown(runtime, timeout, force, log);
         cleanUp(log);
         host.record(guest, "stopped", Severity.INFO, guest + (orderly ? " was shut down" : " was stopped"));
+        runHook("post-stop", log);
     }
 
     private boolean requestShutdown(ContainedRuntime runtime, Duration timeout, boolean force, Consumer<String> log)

@@ -21,6 +21,9 @@ import org.quorate.pve.formats.Values;
 
 /** Validates the settings of a request, and completes them with generated values. */
 final class Settings {
+    /** The parameters of a new container that are written into it, and not into its configuration. */
+    static final List<String> CREDENTIALS = List.of("password", "ssh-public-keys");
+
     private static final String LABEL = "[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
     private static final Pattern DNS_NAME = Pattern.compile("(?=.{1,255}$)" + LABEL + "(?:\\." + LABEL + ")*");
     private static final Pattern TAG = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_+.-]*");
@@ -38,6 +41,10 @@ final class Settings {
     Settings(GuestId guest, DatacenterConfig datacenter) {
         this.guest = guest;
         this.datacenter = datacenter;
+    }
+
+    static Settings of(GuestHost host, GuestId guest) throws GuestException {
+        return new Settings(guest, host.files().datacenter());
     }
 
     /** Throws if there are problems, and names the key of each. */
@@ -87,10 +94,11 @@ final class Settings {
                 throw guest.error(
                         Kind.DENIED, key + " is a raw LXC key, which only root@pam may set, by editing the file");
             }
-            if (!guest.isVm() && (key.equals("password") || key.equals("ssh-public-keys"))) {
+            if (!guest.isVm() && CREDENTIALS.contains(key)) {
                 throw guest.error(
                         Kind.INVALID,
-                        key + " is not supported; omit it, and set up the login in the running container with "
+                        key
+                                + " applies only to a creation from ostemplate; set up the login in the running container with "
                                 + guest.command("enter"));
             }
             String value;
@@ -115,7 +123,9 @@ final class Settings {
 
     private String complete(String key, String value) throws GuestException {
         if (GuestDisk.isDisk(guest.type(), key)) {
-            return Disks.parse(guest, key, value).format();
+            var disk = Disks.parse(guest, key, value);
+            var medium = disk.withOption("media", "cdrom");
+            return (medium.isCloudInit() && !disk.isUnused() ? medium : disk).format();
         }
         if (isNetwork(key)) {
             return guest.isVm() ? vmNetwork(value) : containerNetwork(value);
@@ -127,6 +137,7 @@ final class Settings {
                 require(
                         value.length() <= MAX_DESCRIPTION_CHARS,
                         "description must have at most " + MAX_DESCRIPTION_CHARS + " characters");
+            case "cipassword" -> require(value.length() <= 1024, "cipassword must have at most 1024 characters");
             case "startup" ->
                 require(Startup.parse(value).isPresent(), "startup must have the form order=N,up=SECONDS,down=SECONDS");
             case "tags" -> {
@@ -162,6 +173,11 @@ final class Settings {
 
     private String containerNetwork(String value) throws GuestException {
         return values(value, "hwaddr").isEmpty() ? value + ",hwaddr=" + newMac() : value;
+    }
+
+    /** Replaces the MAC address of a network device. */
+    String withNewMac(String value) throws GuestException {
+        return value.replaceFirst("(?<==)\\s*" + MAC + "\\s*(?=,|$)", newMac());
     }
 
     private String newMac() throws GuestException {

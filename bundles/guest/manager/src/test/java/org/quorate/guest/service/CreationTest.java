@@ -52,7 +52,7 @@ class CreationTest {
         node.volumes.onActivate = () -> seen.add(node.config(100));
         assertThat(node.create(ROOT, "qemu", 100, "scsi0=local:1", "scsi1=full:1"))
                 .contains("scsi1", "no space");
-        assertThat(seen).containsExactly("lock: create\n");
+        assertThat(seen).containsExactly("lock: create\nunused0: local:100/vm-100-disk-0.raw\n");
         assertThat(node.tree.texts()).containsOnlyKeys("storage.cfg");
         assertThat(node.volumes.existing).isEmpty();
     }
@@ -143,11 +143,25 @@ class CreationTest {
     }
 
     @Test
-    void explainsHowToLogInWithoutAPasswordOption() {
+    void credentialsReachOnlyTheRuntimeAndOnlyAtTheCreation() throws Exception {
+        node.volumes.existing.add("local:vztmpl/a.tar");
+        assertThat(node.create(ROOT, "lxc", 200, "ostemplate=local:vztmpl/a.tar", "password=secret"))
+                .isEqualTo("OK");
+        assertThat(node.runtime.credentials).isEqualTo(Map.of("password", "secret"));
+        assertThat(node.config(200) + node.taskLog).doesNotContain("secret");
         for (var option : List.of("password=secret", "ssh-public-keys=ssh-ed25519 AAAA")) {
-            assertThatThrownBy(() -> node.create(ROOT, "lxc", 200, option))
+            assertThatThrownBy(() -> node.set(ROOT, 200, option))
                     .hasMessageContaining("'pct enter 200'")
                     .hasMessageNotContaining("secret");
         }
+    }
+
+    @Test
+    void aStorageThatCannotBeSearchedDoesNotPreventADestruction() throws Exception {
+        node.vm(100, "scsi0: local:100/a.raw");
+        node.volumes.unmounted.add("full");
+        assertThat(node.destroy(100, "destroy-unreferenced-disks=1")).isEqualTo("OK");
+        assertThat(node.volumes.existing).isEmpty();
+        assertThat(node.taskLog).contains("unreferenced disks may remain: cannot read full");
     }
 }

@@ -19,9 +19,11 @@ import org.quorate.storage.Volume;
 /** Runs guests in memory, and does not support the key {@code hostpci0}. */
 final class FakeRuntime implements GuestRuntime {
     final Map<Long, GuestSpec> guests = new ConcurrentHashMap<>();
+    final Map<Long, String> layouts = new ConcurrentHashMap<>();
     final List<String> calls = new CopyOnWriteArrayList<>();
     final CountDownLatch shuttingDown = new CountDownLatch(1);
     volatile Optional<String> unavailable = Optional.empty();
+    volatile Map<String, String> credentials = Map.of();
     volatile boolean ignoresShutdown;
     volatile boolean blocksInShutdown;
 
@@ -50,7 +52,8 @@ final class FakeRuntime implements GuestRuntime {
     }
 
     @Override
-    public void install(GuestSpec guest, Path template, Consumer<String> log) {
+    public void install(GuestSpec guest, Path template, Map<String, String> given, Consumer<String> log) {
+        credentials = given;
         calls.add("install " + guest.volumes().keySet() + " " + guest.settings().containsKey("mp0"));
     }
 
@@ -85,5 +88,20 @@ final class FakeRuntime implements GuestRuntime {
     @Override
     public GuestConsole console(long id, String kind, List<String> arguments) {
         return new GuestConsole.Program(arguments);
+    }
+
+    @Override
+    public void resize(GuestSpec guest, String key, long bytes, Consumer<String> log) {
+        calls.add("resize " + key + " " + bytes);
+    }
+
+    @Override
+    public Optional<String> layout(GuestSpec guest) {
+        return Optional.ofNullable(layouts.get(guest.id()));
+    }
+
+    @Override
+    public void adoptLayout(GuestSpec guest, String layout) {
+        layouts.put(guest.id(), layout);
     }
 }

@@ -1,5 +1,8 @@
 package org.quorate.guest.service;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +11,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
@@ -20,9 +25,15 @@ final class FakeVolumes implements Volumes {
     final Set<String> undeletable = new HashSet<>();
     volatile Runnable onActivate = () -> {};
 
+    volatile Runnable onCopy = () -> {};
+    volatile boolean createsFiles;
+    final List<String> copies = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> sizes = new ConcurrentHashMap<>();
+    private final Path root;
     private final Map<String, String> files;
 
-    FakeVolumes(Map<String, String> files) {
+    FakeVolumes(Map<String, String> files, Path root) {
+        this.root = root;
         this.files = files;
     }
 
@@ -38,16 +49,19 @@ final class FakeVolumes implements Volumes {
                 .or(() -> Optional.of("another setting or a snapshot").filter(_ -> kept.contains(volume)));
     }
 
-    private static Volume describe(String id) {
+    private Volume describe(String id) {
         var content = id.contains(":iso/") ? "iso" : id.contains(":vztmpl/") ? "vztmpl" : "images";
-        return new Volume(id, Path.of("/volumes", id), "raw", content, 1 << 30, OptionalLong.empty(), false);
+        return new Volume(id, path(id), "raw", content, sizes.getOrDefault(id, 1L << 30), OptionalLong.empty(), false);
     }
 
     @Override
-    public List<Volume> list(String storage) {
+    public List<Volume> list(String storage) throws StorageException {
+        if (unmounted.contains(storage)) {
+            throw new StorageException("cannot read " + storage);
+        }
         return existing.stream()
                 .filter(id -> id.startsWith(storage + ":"))
-                .map(FakeVolumes::describe)
+                .map(this::describe)
                 .toList();
     }
 
@@ -55,7 +69,7 @@ final class FakeVolumes implements Volumes {
     public Optional<Volume> find(String volume) {
         return Optional.of(volume)
                 .filter(id -> existing.contains(id) && outage(id).isEmpty())
-                .map(FakeVolumes::describe);
+                .map(this::describe);
     }
 
     @Override
@@ -71,9 +85,17 @@ final class FakeVolumes implements Volumes {
         if (storage.equals("full")) {
             throw new StorageException("storage full has no space");
         }
+        if (name.isPresent()) {
+            var id = storage + ":" + (name.get().contains("/") ? name.get() : guest + "/" + name.get() + ".raw");
+            existing.add(id);
+            return describe(id);
+        }
         for (int number = 0; ; number++) {
             var id = "%s:%d/vm-%d-disk-%d.raw".formatted(storage, guest, guest, number);
             if (existing.add(id)) {
+                if (createsFiles) {
+                    write(id, new byte[(int) bytes]);
+                }
                 return describe(id);
             }
         }
@@ -97,5 +119,53 @@ final class FakeVolumes implements Volumes {
             throw new StorageException(volume + " is busy");
         }
         existing.remove(volume);
+    }
+
+    Path path(String id) {
+        return root.resolve("volumes/" + id);
+    }
+
+    /** Creates a volume with a real file. */
+    Path write(String id, byte[] data) {
+        existing.add(id);
+        sizes.put(id, (long) data.length);
+        var _ = path(id).resolveSibling("").toFile().mkdirs();
+        try {
+            return Files.write(path(id), data);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Path directory(String storage, String content) {
+        var directory = path(storage + ":" + content);
+        var _ = directory.toFile().mkdirs();
+        return directory;
+    }
+
+    @Override
+    public Volume inspect(String volume) {
+        return describe(volume);
+    }
+
+    @Override
+    public void copy(Volume source, Volume target, long bytesPerSecond, Consumer<String> log) {
+        copies.add(source.id() + " " + target.id());
+        onCopy.run();
+    }
+
+    @Override
+    public Volume resize(String volume, long bytes, boolean inUse) {
+        sizes.put(volume, bytes);
+        return describe(volume);
+    }
+
+    @Override
+    public Volume makeTemplate(String volume) {
+        var base = volume.replace("/vm-", "/base-");
+        existing.remove(volume);
+        existing.add(base);
+        return describe(base);
     }
 }

@@ -50,7 +50,7 @@ final class TestNode {
     }
 
     final SyncingTree tree = new SyncingTree();
-    final FakeVolumes volumes = new FakeVolumes(tree.texts());
+    final FakeVolumes volumes;
     final FakeRuntime runtime = new FakeRuntime();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<String> taskLog = new CopyOnWriteArrayList<>();
@@ -64,6 +64,7 @@ final class TestNode {
 
     TestNode(Path root) throws IOException {
         this.root = root;
+        volumes = new FakeVolumes(tree.texts(), root);
         Files.writeString(root.resolve("boot_id"), "first\n");
         tree.texts()
                 .put(

@@ -206,4 +206,16 @@ public final class DatacenterConfig {
     public byte[] bytes() {
         return content.clone();
     }
+
+    /** Returns the {@code bwlimit} of an operation such as {@code clone}, or else the default one, in bytes per second; 0 if there is none. */
+    public long bandwidthLimit(String operation) {
+        for (var name : List.of(operation, "default")) {
+            var found = Pattern.compile("(?:^|,)\\s*" + name + "=([0-9]{1,12}(\\.[0-9]+)?)\\s*(?:,|$)")
+                    .matcher(options().getOrDefault("bwlimit", ""));
+            if (found.find()) {
+                return (long) Math.ceil(Double.parseDouble(found.group(1)) * 1024);
+            }
+        }
+        return 0;
+    }
 }

@@ -128,6 +128,12 @@ public record GuestDisk(String key, String volume, Map<String, String> options) 
         return Optional.ofNullable(options.get(option)).flatMap(Values::bool).orElse(fallback);
     }
 
+    /** Returns the option {@code size} in bytes, if it has the form that {@link #withSize} writes. */
+    public OptionalLong size() {
+        var text = options.getOrDefault("size", "");
+        return text.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(text)) : VolumeSize.parse(text);
+    }
+
     /** Returns a copy with another volume. */
     public GuestDisk withVolume(String other) {
         return new GuestDisk(key, other, options);

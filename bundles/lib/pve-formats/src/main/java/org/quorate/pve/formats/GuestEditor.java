@@ -94,6 +94,11 @@ public final class GuestEditor {
                 current(), line -> keyOf(line).equals(key) || (key.equals(DESCRIPTION) && line.startsWith("#")));
     }
 
+    /** Removes the pending changes, the snapshots and all other sections after the current settings. */
+    public void removeSections() {
+        lines.remove(contentEnd(current()), lines.size());
+    }
+
     /** Sets the value that the next start applies, in place of any other pending change of the key. */
     public void setPending(String key, String value) throws FormatException {
         var text = normalize(type, key, value);

@@ -1,0 +1,124 @@
+package org.quorate.guest.archive;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.quorate.spi.guest.DiskImage;
+import org.quorate.spi.guest.DiskImages;
+import org.quorate.storage.Volume;
+import org.quorate.support.Programs;
+
+/**
+ * Converts active volumes to streams and back: a disk as {@link Extents}, and a directory with GNU tar.
+ *
+ * @param images returns empty while its bundle is stopped
+ */
+public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
+    private static final Duration SYNC_TIMEOUT = Duration.ofHours(1);
+
+    @FunctionalInterface
+    private interface Pipe {
+        void run(Process tar) throws IOException, InterruptedException;
+    }
+
+    /** Returns the name of the entry for a disk. */
+    public static String entry(String key, boolean directory) {
+        return key + (directory ? ".tar" : ".extents");
+    }
+
+    /** Returns whether a volume is a directory tree. */
+    public static boolean isDirectory(Volume volume) {
+        return volume.format().equals("subvol");
+    }
+
+    /** Writes the content of a volume. */
+    public void save(Volume volume, OutputStream out, Transfer transfer) throws IOException, InterruptedException {
+        if (isDirectory(volume)) {
+            tar(
+                    volume,
+                    tar -> transfer.copy(tar.getInputStream(), out),
+                    "--create",
+                    "--sparse",
+                    "--one-file-system",
+                    ".");
+            return;
+        }
+        try (var disk = open(volume, false)) {
+            Extents.encode(disk, out, transfer);
+        }
+    }
+
+    /** Fills a new volume durably. */
+    public void load(InputStream in, Volume volume, Transfer transfer) throws IOException, InterruptedException {
+        if (!isDirectory(volume)) {
+            try (var disk = open(volume, true)) {
+                Extents.decode(in, disk, transfer);
+            }
+            return;
+        }
+        Pipe feed = tar -> {
+            try (var out = tar.getOutputStream()) {
+                transfer.copy(in, out);
+            }
+        };
+        tar(volume, feed, "--extract", "--ignore-zeros", "--same-owner", "--same-permissions");
+        var sync = Programs.command("sync", "--file-system", ".")
+                .directory(volume.path())
+                .run(SYNC_TIMEOUT);
+        if (sync.status() != 0) {
+            throw new IOException(sync.errors().strip());
+        }
+    }
+
+    private DiskImage open(Volume volume, boolean writable) throws IOException, InterruptedException {
+        if (volume.format().equals("raw") && Files.exists(volume.path())) {
+            var mode = writable ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+            return new RawImage(FileChannel.open(volume.path(), mode), volume.bytes());
+        }
+        return images.get()
+                .orElseThrow(() ->
+                        new IOException("cannot open " + volume.id() + "; start the bundle org.quorate.guest.qemu"))
+                .open(volume, writable);
+    }
+
+    private static void tar(Volume volume, Pipe pipe, String... arguments) throws IOException, InterruptedException {
+        var command = new ArrayList<>(
+                List.of("tar", "--file=-", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*"));
+        command.addAll(List.of(arguments));
+        var errors = Files.createTempFile("quorate-tar", ".log");
+        try {
+            var tar = Programs.command(command)
+                    .directory(volume.path())
+                    .input(ProcessBuilder.Redirect.PIPE)
+                    .errors(ProcessBuilder.Redirect.to(errors.toFile()))
+                    .asWorkload()
+                    .start();
+            try {
+                pipe.run(tar);
+                if (tar.waitFor() != 0) {
+                    try (var text = Files.newInputStream(errors)) {
+                        throw new IOException(
+                                new String(text.readNBytes(1000), UTF_8).strip().replace("\n", "; "));
+                    }
+                }
+            } finally {
+                // The caller may delete the directory next.
+                Programs.kill(tar);
+                tar.onExit().completeOnTimeout(tar, 10, TimeUnit.SECONDS).join();
+            }
+        } finally {
+            Files.delete(errors);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The file format of guest backups. */
+@NullMarked
+package org.quorate.guest.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,211 @@
+package org.quorate.guest.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.quorate.access.Caller;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.archive.ArchiveReader;
+import org.quorate.guest.archive.Transfer;
+import org.quorate.guest.archive.VolumeStreams;
+import org.quorate.pve.formats.GuestDisk;
+import org.quorate.pve.formats.VolumeId;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volume;
+
+/** Performs one request to create a guest from the archive of a {@link Backup}. The constructor checks the request. */
+final class Restoration {
+    private final GuestHost host;
+    private final VolumeStreams streams;
+    private final GuestId guest;
+    private final NewGuest claim;
+    private final NewGuest.Completion completion;
+    private final String name;
+    private final Path file;
+    private final Optional<String> storage;
+    private final long bytesPerSecond;
+    private final Blueprint blueprint;
+    private final List<String> notes = new ArrayList<>();
+
+    Restoration(
+            GuestHost host,
+            Memberships memberships,
+            VolumeStreams streams,
+            Caller caller,
+            GuestId guest,
+            Map<String, String> request)
+            throws GuestException, InterruptedException {
+        this.host = host;
+        this.streams = streams;
+        this.guest = guest;
+        var parameters = new Parameters(guest, request);
+        claim = new NewGuest(host, memberships, caller, guest, parameters);
+        completion = claim.startIfRequested(parameters);
+        name = parameters.text(guest.isVm() ? "archive" : "ostemplate").orElse("");
+        storage = parameters.storage();
+        bytesPerSecond = parameters.bandwidth("restore", caller, host.files());
+        boolean unique = parameters.flag("unique", false);
+        parameters.flag("restore", true);
+        parameters.flag("force", false); // An existing guest is refused regardless.
+        file = locate(caller);
+        claim.check();
+        try (var archive = new ArchiveReader(file)) {
+            blueprint = read(archive);
+            var settings = Settings.of(host, guest);
+            blueprint.renewIdentity(settings, unique);
+            override(settings.normalize(parameters.rest()));
+            for (var disk : blueprint.disks()) {
+                plan(disk, archive);
+            }
+        } catch (IOException e) {
+            throw guest.error(Kind.INVALID, "cannot restore the archive " + name + ": " + e.getMessage());
+        }
+        authorize();
+    }
+
+    /** Returns whether the parameters of a creation ask for a restore. */
+    static boolean isRequested(GuestId guest, Map<String, String> request) throws GuestException {
+        return guest.isVm() ? request.containsKey("archive") : new Parameters(guest, request).flag("restore", false);
+    }
+
+    private Path locate(Caller caller) throws GuestException, InterruptedException {
+        var id = VolumeId.parse(name).filter(volume -> volume.name().startsWith("backup/"));
+        if (name.startsWith("/")) {
+            claim.privileges().requireRoot("restore from a path of the host");
+        } else if (id.isEmpty()) {
+            throw guest.error(
+                    Kind.INVALID,
+                    "the archive must be STORAGE:backup/NAME or an absolute path; see 'pvesm list STORAGE'");
+        } else if (!caller.may("Datastore.Allocate", "/storage/" + id.get().storage())) {
+            claim.privileges().requireSpace(id.get().storage());
+            Privileges.require(
+                    caller, id.get().owner().map(owner -> "/vms/" + owner).orElse("/"), "VM.Backup");
+        }
+        try {
+            return host.volumes()
+                    .find(name)
+                    .map(Volume::path)
+                    .filter(Files::isRegularFile)
+                    .orElseThrow(() -> guest.error(
+                            Kind.INVALID,
+                            "the archive " + name + " does not exist on node "
+                                    + host.files().node()));
+        } catch (StorageException e) {
+            throw guest.error(Kind.INVALID, e);
+        }
+    }
+
+    private Blueprint read(ArchiveReader archive) throws GuestException, IOException {
+        if (!archive.has(Backup.configEntry(guest))) {
+            throw new IOException(
+                    guest.isVm() ? "it holds no VM; use 'pct restore'" : "it holds no container; use 'qmrestore'");
+        }
+        var config = archive.bytes(Backup.configEntry(guest));
+        new GuestFile(guest, host.files().node(), config).requireValid();
+        var layout =
+                Optional.of(new String(archive.bytes(Backup.LAYOUT), UTF_8)).filter(text -> !text.isEmpty());
+        return new Blueprint(guest, config, archive.bytes(Backup.FIREWALL), layout);
+    }
+
+    private void override(Map<String, String> values) throws GuestException, InterruptedException {
+        var before = blueprint.settings();
+        for (var value : values.entrySet()) {
+            var key = value.getKey();
+            if (GuestDisk.isDisk(guest.type(), key)
+                    || (key.equals("unprivileged") && !value.getValue().equals(before.getOrDefault(key, "0")))) {
+                throw guest.error(
+                        Kind.INVALID,
+                        key + " comes from the archive; omit it, and choose the place of the volumes with storage");
+            }
+        }
+        CloudInit.hashPassword(values, before);
+        blueprint.set(values);
+        var problems = new TreeMap<>(host.runtime(guest.type()).check(blueprint.spec()));
+        problems.keySet().retainAll(values.keySet());
+        Settings.refuse(guest, Kind.INVALID, problems);
+    }
+
+    /** Ensures that the new guest refers to no disk of the original, which may still be in use. */
+    private void plan(GuestDisk disk, ArchiveReader archive) throws GuestException, InterruptedException {
+        boolean saved = archive.has(VolumeStreams.entry(disk.key(), false))
+                || archive.has(VolumeStreams.entry(disk.key(), true));
+        if (disk.isCloudInit() || (Disks.hasData(disk) && saved)) {
+            claim.privileges().requireSpace(storageOf(disk));
+            claim.volumes().requireStorage(disk, storageOf(disk));
+        } else if (guest.isVm() && disk.isCdrom()) {
+            if (!isUsable(disk)) {
+                notes.add(disk.key() + ": ejected " + disk.volume() + ", which is not available");
+                blueprint.set(disk.withVolume("none").withOption("size", ""));
+            }
+        } else if (guest.isVm() || !disk.isHostPath() || disk.volume().startsWith("/dev/")) {
+            notes.add(disk.key() + ": removed, because the archive does not contain " + disk.volume());
+            blueprint.remove(disk);
+        }
+    }
+
+    private boolean isUsable(GuestDisk medium) throws InterruptedException {
+        try {
+            claim.privileges().requireVolume(medium, false);
+            return host.volumes().find(medium.volume()).isPresent();
+        } catch (GuestException | StorageException _) {
+            return false;
+        }
+    }
+
+    private void authorize() throws GuestException {
+        var settings = new TreeMap<>(blueprint.settings());
+        settings.remove("meta");
+        if (!guest.isVm()) {
+            settings.putIfAbsent("unprivileged", "0");
+        }
+        claim.privileges().requireCreation(settings);
+        if (!blueprint.spec().raw().isEmpty()) {
+            claim.privileges().requireRoot("restore a container with raw LXC keys");
+        }
+    }
+
+    private String storageOf(GuestDisk disk) {
+        return storage.orElseGet(() -> disk.volumeId().orElseThrow().storage());
+    }
+
+    String submit(GuestTasks tasks) throws GuestException, InterruptedException {
+        return claim.submit(tasks, "restore", guest, this::extract, completion);
+    }
+
+    private Blueprint extract(Consumer<String> log) throws GuestException, InterruptedException {
+        notes.forEach(log);
+        try (var archive = new ArchiveReader(file)) {
+            for (var disk : blueprint.disks()) {
+                if (disk.isCloudInit()) {
+                    blueprint.set(claim.volumes().addCloudInit(disk, storageOf(disk), log));
+                } else if (Disks.hasData(disk)) {
+                    boolean directory = archive.has(VolumeStreams.entry(disk.key(), true));
+                    long bytes =
+                            directory ? 0 : disk.size().orElseThrow(() -> new IOException(disk.key() + " has no size"));
+                    var format = claim.volumes()
+                            .formatOn(
+                                    storageOf(disk),
+                                    disk.volumeId().flatMap(VolumeId::format).orElse("raw"));
+                    var volume = claim.volumes().add(disk, storageOf(disk), format, bytes, log);
+                    archive.read(
+                            VolumeStreams.entry(disk.key(), directory),
+                            in -> streams.load(in, volume, new Transfer(bytesPerSecond, log)));
+                    log.accept(disk.key() + ": restored and verified");
+                    blueprint.set(NewVolumes.attach(disk.withOption("shared", ""), volume));
+                }
+            }
+            return blueprint;
+        } catch (IOException e) {
+            throw guest.failure("cannot restore " + name, e);
+        }
+    }
+}
