@@ -69,10 +69,10 @@ for tool in qm pct ha-manager; do
     move "$compat" usr/share/man/man1 "$program/share/man/man1/$tool"*
     move "$compat" usr/share/bash-completion/completions "$program/share/bash-completion/completions/$tool"
 done
-for tool in qm pct pvesm ha-manager; do
+for tool in qm qmrestore pct pvesm ha-manager; do
     ln -s "../lib/quorate/bin/$tool" "$compat/usr/sbin/$tool"
 done
-for tool in pvecm pvenode pvesh pvesr pveum; do
+for tool in pvecm pvenode pvesh pvesr pveum vzdump; do
     ln -s "../lib/quorate/bin/$tool" "$compat/usr/bin/$tool"
 done
 for tool in "$program"/bin/corosync-*; do
@@ -80,6 +80,8 @@ for tool in "$program"/bin/corosync-*; do
     ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/${tool##*/}.8.gz"
 done
 ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/corosync-keygen.8.gz"
+ln -s qm-restore.1.gz "$compat/usr/share/man/man1/qmrestore.1.gz"
+ln -s quorate-guest-backup.1.gz "$compat/usr/share/man/man1/vzdump.1.gz"
 for alias in corosync:quorate-ring pve-cluster:quorate pvedaemon:quorate-api pveproxy:quorate-api; do
     ln -s "${alias#*:}.service" "$compat/usr/lib/systemd/system/${alias%:*}.service"
 done

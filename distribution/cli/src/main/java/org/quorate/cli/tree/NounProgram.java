@@ -1,5 +1,6 @@
 package org.quorate.cli.tree;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import org.quorate.cli.client.CommandClient;
 import org.quorate.cli.client.NodeLocation;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
+import org.quorate.cli.pve.FileArguments;
 import org.quorate.cli.pve.GuestTerminal;
 import org.quorate.cli.pve.PveProgram;
 import org.quorate.launcher.StartException;
@@ -56,7 +58,8 @@ public final class NounProgram {
         }
         var sent = new ArrayList<>(words.subList(2, words.size()));
         // Proxmox VE's programs differ in their exit code for invalid arguments, which the node knows.
-        sent.addAll(branch.isInProgram() ? arguments : CheckedArguments.of(branch, arguments));
+        var resolved = FileArguments.resolve(words, arguments, Path.of("").toAbsolutePath());
+        sent.addAll(branch.isInProgram() ? resolved : CheckedArguments.of(branch, resolved));
         return call(noun + ":" + words.get(1), sent);
     }
 

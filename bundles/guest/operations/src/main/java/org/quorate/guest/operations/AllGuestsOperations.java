@@ -5,6 +5,7 @@ import static org.quorate.guest.operations.GuestOptions.STOP_ALL;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -22,8 +23,10 @@ import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.operation.UsageExitCode;
 import org.quorate.spi.rest.Allowed;
+import org.quorate.spi.rest.Field;
 import org.quorate.tree.ClusterTree;
 
 /** The operations on guests of both types. The service checks the privileges that depend on {@code vms}. */
@@ -50,6 +53,7 @@ public final class AllGuestsOperations implements OperationProvider {
     @Route("POST /nodes/{node}/startall")
     @Command(value = "guest|pvenode startall", view = "follow")
     @Allowed(Allowed.USERS)
+    @Unsupported("max-workers")
     public String startAll(OperationContext context, @Keys(START_ALL) OpenParameters options)
             throws InterruptedException {
         return GuestServices.call(
@@ -60,10 +64,31 @@ public final class AllGuestsOperations implements OperationProvider {
     @Route("POST /nodes/{node}/stopall")
     @Command(value = "guest|pvenode stopall", view = "follow")
     @Allowed(Allowed.USERS)
+    @Unsupported("max-workers")
     public String stopAll(OperationContext context, @Keys(STOP_ALL) OpenParameters options)
             throws InterruptedException {
         return GuestServices.call(
                 context, options.values(), values -> services.guests().stopAll(context.caller(), values));
+    }
+
+    @Operation(
+            "Back up stopped guests of this node, each to one archive.\nThis is the program vzdump. Restore with qmrestore or pct restore.")
+    @Route("POST /nodes/{node}/vzdump")
+    @Command(value = "guest backup {vmid...}", view = "follow")
+    @Allowed(Allowed.USERS)
+    @Unsupported("""
+            exclude exclude-path fleecing ionice=7 job-id lockwait=180 mailnotification=always mailto maxfiles notes-template
+            notification-mode=auto pbs-change-detection-mode performance pigz=0 pool protected=0 prune-backups=keep-all=1 quiet=0
+            script stdexcludes=1 stdout=0 stop=0 stopwait=10 tmpdir zstd=1""")
+    public String backUp(
+            OperationContext context,
+            @Field(value = "guest IDs", optional = true) List<String> vmid,
+            @Keys({GuestOptions.BACKUP, GuestOptions.BANDWIDTH}) OpenParameters options)
+            throws InterruptedException {
+        return GuestServices.call(
+                context,
+                ImageOperations.with(options, Map.of("vmid", String.join(",", vmid))),
+                values -> services.guests().backUp(context.caller(), values));
     }
 
     @Operation("List the guests of the cluster that no enabled backup job selects.\nQuorate does not run the jobs.")

@@ -22,6 +22,7 @@ import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationProvider;
 import org.quorate.spi.operation.Placeholders;
 import org.quorate.spi.operation.Route;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.operation.UsageExitCode;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -29,9 +30,9 @@ import org.quorate.tree.ClusterTree;
 
 /** Manages the containers of this node. */
 @Component
-@Placeholders({"TYPE=lxc", "NOUN=ct", "PROGRAM=pct", "KIND=container"})
+@Placeholders({"TYPE=lxc", "NOUN=ct", "PROGRAM=pct", "KIND=container", "RESTORE={vmid} {archive}"})
 @UsageExitCode(GuestServices.USAGE)
-public final class ContainerOperations extends GuestOperations implements OperationProvider {
+public final class ContainerOperations extends ImageOperations implements OperationProvider {
     /** Creates the operations. */
     @Activate
     public ContainerOperations(
@@ -47,15 +48,24 @@ public final class ContainerOperations extends GuestOperations implements Operat
     @Command(value = "ct add {vmid} {ostemplate}", view = "follow")
     @Command(value = "pct create {vmid} {ostemplate}", view = "follow")
     @Allowed(Allowed.USERS)
+    @Unsupported("ha-managed=0 ignore-unpack-errors=0")
     public String create(
             Target guest,
             @Field(value = "volume ID of the template", longest = OpenParameters.MAX_VALUE_CHARS)
                     Optional<String> ostemplate,
-            @Keys({CREATE, SETTINGS, CONTAINER}) OpenParameters options)
+            @Keys({CREATE, GuestOptions.CREDENTIALS, SETTINGS, CONTAINER}) OpenParameters options)
             throws InterruptedException {
         var settings = new TreeMap<>(options.values());
         ostemplate.ifPresent(volume -> settings.put("ostemplate", volume));
         return createGuest(guest, settings);
+    }
+
+    @Operation(TEMPLATE_HELP)
+    @Route("POST /nodes/{node}/lxc/{vmid}/template")
+    @Command(value = "ct|pct template {vmid}", view = "done")
+    @Allowed(value = "VM.Allocate", path = GUEST)
+    public void template(Target guest) throws InterruptedException {
+        new TaskFollower(services.tasks(), _ -> {}).follow(convertToTemplate(guest));
     }
 
     @Operation(SET_HELP)

@@ -23,6 +23,7 @@ import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
+import org.quorate.spi.operation.Unsupported;
 import org.quorate.spi.operation.UsageExitCode;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
@@ -42,7 +43,7 @@ public abstract class GuestOperations extends GuestReadOperations {
             Every key of the configuration file is an option. A change that a running $KIND cannot take is applied at its next start.""";
 
     final GuestServices services;
-    private final String type;
+    final String type;
 
     GuestOperations(LocalGuests guests) {
         super(guests);
@@ -54,6 +55,8 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/status/start")
     @Command(value = "$NOUN|$PROGRAM start {vmid}", view = "follow")
     @Allowed(value = POWER, path = GUEST)
+    @Unsupported("debug=0 with-conntrack-state=0 force-cpu machine migratedfrom migration_network migration_type"
+            + " nets-host-mtu stateuri targetstorage")
     public String start(Target guest, @Keys(SKIP_LOCK) OpenParameters options) throws InterruptedException {
         return power("start", guest, options);
     }
@@ -62,6 +65,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/status/stop")
     @Command(value = "$NOUN|$PROGRAM stop {vmid}", view = "follow")
     @Allowed(value = POWER, path = GUEST)
+    @Unsupported("keepActive=0 migratedfrom")
     public String stop(
             Target guest,
             @Keys({"overrule-shutdown: cancel a shutdown in progress (default: 1)", SKIP_LOCK}) OpenParameters options)
@@ -73,6 +77,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/status/shutdown")
     @Command(value = "$NOUN|$PROGRAM shutdown {vmid}", view = "follow")
     @Allowed(value = POWER, path = GUEST)
+    @Unsupported("keepActive=0")
     public String shutdown(Target guest, @Keys({SHUTDOWN, SKIP_LOCK}) OpenParameters options)
             throws InterruptedException {
         return power("shutdown", guest, options);
@@ -91,6 +96,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/status/suspend")
     @Command(value = "$NOUN|$PROGRAM suspend {vmid}", view = "follow")
     @Allowed(value = POWER, path = GUEST)
+    @Unsupported("todisk=0 statestorage")
     public String suspend(Target guest, @Keys(SKIP_LOCK) OpenParameters options) throws InterruptedException {
         return power("suspend", guest, options);
     }
@@ -99,6 +105,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/status/resume")
     @Command(value = "$NOUN|$PROGRAM resume {vmid}", view = "follow")
     @Allowed(value = POWER, path = GUEST)
+    @Unsupported("nocheck=0")
     public String resume(Target guest, @Keys(SKIP_LOCK) OpenParameters options) throws InterruptedException {
         return power("resume", guest, options);
     }
@@ -108,6 +115,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Command(value = "$NOUN remove {vmid}", view = "follow")
     @Command(value = "$PROGRAM destroy {vmid}", view = "follow")
     @Allowed(value = "VM.Allocate", path = GUEST)
+    @Unsupported("force=0")
     public String destroy(
             Target guest,
             @Keys({
@@ -127,6 +135,7 @@ public abstract class GuestOperations extends GuestReadOperations {
     @Route("POST /nodes/{node}/$TYPE/{vmid}/migrate")
     @Command(value = "$NOUN|$PROGRAM migrate {vmid} {target}", view = "follow")
     @Allowed(value = "VM.Migrate", path = GUEST)
+    @Unsupported("force=0 with-conntrack-state=0")
     public String migrate(
             Target guest, @Field("node name of the target") String target, @Keys(MIGRATE) OpenParameters options)
             throws InterruptedException {

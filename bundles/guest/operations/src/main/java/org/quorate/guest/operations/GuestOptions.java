@@ -31,7 +31,11 @@ final class GuestOptions {
             reboot: with 0, a reboot stops the guest
             tablet: provide a USB tablet
             autostart: setting of Proxmox VE for restarts
-            ciupgrade: setting of Proxmox VE for cloud-init
+            ciuser NAME: user that cloud-init creates
+            cipassword TEXT: password of that user
+            sshkeys FILE: public keys of that user
+            ipconfig0 ADDRESS: address of net0, such as ip=dhcp
+            ciupgrade: let cloud-init upgrade the packages
             keephugepages: setting of Proxmox VE for huge pages
             numa: setting of Proxmox VE for NUMA
             tdf: setting of Proxmox VE for time drift""";
@@ -56,6 +60,30 @@ final class GuestOptions {
             revert KEY,...: discard the pending changes of these keys
             digest DIGEST: refuse the change unless the file still has this digest""";
 
+    static final String BANDWIDTH = "bwlimit KIB: limit the copy, in KiB/s (default: from datacenter.cfg)";
+    static final String CREDENTIALS = """
+            password TEXT: password of the container's root user
+            ssh-public-keys FILE: public keys of that user""";
+    static final String CLONE = """
+            name NAME: name of a new virtual machine
+            hostname NAME: host name of a new container
+            description TEXT: comment
+            storage STORAGE: storage for all copies (default: that of each disk)
+            format FORMAT: raw, qcow2 or vmdk, for a virtual machine on file storage
+            target NODE: node of the clone, which needs shared storage
+            pool POOL: add the clone to this pool
+            full: accepted for compatibility; every clone is full""";
+    static final String BACKUP = """
+            all: back up all guests of this node
+            storage STORAGE: storage with the content type backup (default: local)
+            dumpdir DIRECTORY: write to this directory instead
+            compress METHOD: 1, gzip, lzo and zstd all select Deflate (default: 0)
+            mode MODE: snapshot, suspend or stop; the guest must be stopped in each""";
+    static final String RESTORE = """
+            storage STORAGE: storage for all volumes (default: the original one of each)
+            unique: generate new MAC addresses and a new SMBIOS UUID
+            pool POOL: add the guest to this pool
+            start: start the guest afterwards""";
     static final String MIGRATE = """
             online: migrate a running virtual machine live
             restart: shut a running container down, and start it on the target

@@ -60,7 +60,7 @@ public record JoinTransaction(Path home) {
         if (!guests.isEmpty()) {
             problems.add(
                     "this node has guests (" + guests
-                            + "), whose IDs may be in use in the cluster; save their configurations with 'quorate export', and remove them");
+                            + "), whose IDs may be in use in the cluster; back them up with vzdump, destroy them, and restore them after the join");
         }
         return problems;
     }
