@@ -52,7 +52,7 @@ class GuestMigrationTest {
                 cluster.file(1, "storage.cfg"), """
                 dir: local
                 \tpath /var/lib/vz
-                \tcontent images,rootdir,vztmpl
+                \tcontent images,rootdir,vztmpl,backup
 
                 dir: second
                 \tpath /second
@@ -154,7 +154,7 @@ class GuestMigrationTest {
     }
 
     @Test
-    void restartsAContainerOnTheTarget() throws Exception {
+    void restartsAContainerOnTheTargetAndCopiesIt() throws Exception {
         Requires.programs("lxc-start", "busybox");
         var template =
                 Files.createDirectories(local(1).resolve("template/cache")).resolve("tiny.tar.gz");
@@ -182,7 +182,22 @@ class GuestMigrationTest {
             Await.match("^boot\nboot\n$", () -> Files.readString(local(2).resolve(boots)));
             assertThat(local(1).resolve(boots)).doesNotExist();
             assertThat(run(2, "pct", "status 103")).contains("running");
+            run(2, "pct", "stop 103");
+            Files.setAttribute(local(2).resolve(boots), "unix:uid", 100_033);
+            Files.setAttribute(local(2).resolve(boots), "user:mark", new byte[] {7});
+            run(2, "pct", "restore 113 " + find("created (\\S+)", run(2, "guest", "backup 103")) + " --storage second");
+            run(2, "pct", "template 113");
+            run(2, "pct", "clone 113 114 --storage local");
+            var copy = local(2).resolve(boots.replace("103", "114"));
+            assertThat(Files.getAttribute(copy, "unix:uid")).isEqualTo(100_033);
+            assertThat(Files.getAttribute(copy, "user:mark")).isEqualTo(new byte[] {7});
+            assertThat(local(2).resolve("images/114/vm-114-disk-0.raw"))
+                    .hasSameBinaryContentAs(local(2).resolve("images/103/vm-103-disk-0.raw"));
+            run(2, "pct", "destroy 113");
+            run(2, "pct", "start 114");
+            Await.match("^(boot\n){3}$", () -> Files.readString(copy));
         } finally {
+            Program.ofDistribution().run(words(2, "pct", "stop 114"));
             for (int node : List.of(1, 2)) {
                 Program.ofDistribution().run(words(node, "pct", "stop 103 --skiplock"));
             }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.json.Json;
 import jakarta.json.JsonString;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -129,6 +132,78 @@ class ProxmoxClientsTest {
                         "local",
                         CLIENTS.resolve("info-modules.yml").toString()))
                 .contains("ok=6", "failed=0");
+    }
+
+    @Test
+    void ansibleTakesAnImageToARunningVmAndASecondRunChangesNothing() throws Exception {
+        requireProxmoxer();
+        Requires.programs("ansible-playbook", "qemu-img", "qemu-system-x86_64");
+        // The boot sector waits for the ACPI power button, and then powers off.
+        var sector = ByteBuffer.allocate(1 << 20)
+                .put(HexFormat.of().parseHex("ba0206b80001effbf4ba0006edf6c40174f5ba0406b80020eff4"))
+                .putShort(510, (short) 0x55aa);
+        var raw = Files.write(folder.resolve("cloud.raw"), sector.array()).toString();
+        run(
+                "qemu-img",
+                "convert",
+                "-f",
+                "raw",
+                "-O",
+                "qcow2",
+                raw,
+                folder.resolve("cloud.img").toString());
+        var config = folder.resolve("n1/pve/nodes/n1/qemu-server/901.conf");
+        var disk = folder.resolve("storage/images/901/vm-901-disk-0.qcow2");
+        var pid = folder.resolve("n1/run/qemu/901/pid");
+
+        assertThat(provision("untagged")).contains("changed=6");
+        var stored = Files.readString(config);
+        assertThat(stored)
+                .contains(
+                        "name: web1\n",
+                        "memory: 48\n",
+                        "protection: 1\n",
+                        "tags: prod;web\n",
+                        "ciuser: deploy\n",
+                        "cipassword: $5$",
+                        "sshkeys: ssh-ed25519%20",
+                        "scsi0: local:901/vm-901-disk-0.qcow2,iothread=1,size=1G\n")
+                .doesNotContain("template", "900-", "secret", "lock");
+        run("qemu-img", "compare", "-U", raw, disk.toString());
+        assertThat(disk.resolveSibling("vm-901-cloudinit.raw"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("#cloud-config", "web1", "deploy");
+        var process = Files.readString(pid);
+        var written = Files.getLastModifiedTime(config);
+
+        assertThat(provision("untagged")).contains("changed=1").containsPattern("\\[configure].*\nchanged");
+        assertThat(config).hasContent(stored);
+        assertThat(Files.getLastModifiedTime(config)).isEqualTo(written);
+        assertThat(pid).hasContent(process);
+
+        assertThat(provision("delete"))
+                .contains("changed: [localhost] => (item=first)", "ok: [localhost] => (item=second)");
+        assertThat(List.of(config, disk, disk.resolveSibling("vm-901-cloudinit.raw")))
+                .noneMatch(Files::exists);
+        assertThat(Program.ofDistribution()
+                        .run("qm", "--home", folder.resolve("n1").toString(), "destroy", "900")
+                        .exitCode())
+                .isZero();
+        Files.delete(folder.resolve("storage/template/iso/cloud.img"));
+    }
+
+    private static String provision(String tags) {
+        return run(
+                "ansible-playbook",
+                "-i",
+                "localhost,",
+                "-c",
+                "local",
+                "--tags",
+                tags,
+                "-e",
+                "image=" + folder.resolve("cloud.img"),
+                CLIENTS.resolve("provision.yml").toString());
     }
 
     /** These programs are not packaged, so their calls are replayed. */

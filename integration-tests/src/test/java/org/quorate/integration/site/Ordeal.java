@@ -17,8 +17,8 @@ import org.quorate.integration.corosync.Command;
 import org.quorate.integration.nodes.Await;
 
 /**
- * Takes writing guests with local disks through live migration, replication, failover and failback, each step with all guests at once.
- * Afterwards they run on n2 under HA, and have the IDs from 100.
+ * Takes writing guests with local disks through backup, cloning, live migration, replication, resizing, failover and failback, each step
+ * with all guests at once. Afterwards they run on n2 under HA, and have the IDs from 100.
  */
 final class Ordeal {
     /** The first disk has 48 MiB of constant data, which then take 12 s. The writer dirties at most 2 MiB/s. */
@@ -71,12 +71,43 @@ final class Ordeal {
             vm.guest.awaitProgress();
             vm.image = vm.guest.imageChecksum();
         });
+        forEach(this::replaceWithACopy);
         killTheSourceOfMigrations();
         migrate();
         subjects.stream().gather(Gatherers.windowFixed(CONCURRENT_RUNS)).forEach(this::killTheSourceOfReplication);
         replicateChanges();
+        forEach(this::grow);
         failOver();
         failBack();
+    }
+
+    /** Backs a guest up, restores it as a template on another storage, and clones that back to its ID. */
+    private void replaceWithACopy(Subject vm) {
+        long written = vm.guest.awaitProgress().writes();
+        n1.run("""
+                id=%d template=$((id + 800))
+                nic=$(sed -n 's/^net0: //p' /etc/pve/qemu-server/$id.conf)
+                qm shutdown $id
+                vzdump $id --compress 1
+                qm destroy $id
+                cd /var/lib/vz/dump
+                qmrestore vzdump-qemu-$id-*.qva $template --storage shared
+                qm template $template
+                qm clone $template $id --storage local-dir
+                qm destroy $template
+                qm set $id --net0 "$nic"
+                qm start $id""".formatted(vm.id));
+        lowerPriority(vm, n1);
+        vm.found = vm.guest.awaitProgress().found();
+        assertThat(vm.found).as("the last write on the copy").isGreaterThanOrEqualTo(written);
+        verify(vm, n1);
+    }
+
+    /** Resizes a replicated disk while the guest writes to it. */
+    private void grow(Subject vm) {
+        n2.run("qm resize %d %s0 +16M".formatted(vm.id, vm.hardware.bus()));
+        vm.replicated = verify(vm, n2).writes();
+        replicate(vm, n2);
     }
 
     private void killTheSourceOfMigrations() {
@@ -147,6 +178,7 @@ final class Ordeal {
             vm.abandoned = checksums(vm, "disk");
             vm.found = vm.guest.awaitProgress().found();
             assertThat(vm.found).as("the last write on the replicas").isGreaterThanOrEqualTo(vm.replicated);
+            assertThat(vm.guest.run("blockdev --getsize64 /run/boot-disk")).isEqualTo((80 << 20) + "\n");
             verify(vm, n1);
         });
     }
