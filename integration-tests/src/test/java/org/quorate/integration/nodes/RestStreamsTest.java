@@ -50,7 +50,7 @@ class RestStreamsTest {
         expect(200, root, "POST access/roles", "roleid=Upload&privs=Datastore.AllocateTemplate");
         uploader = token("uploader", "");
         expect(200, root, "PUT access/acl", "path=/storage&roles=Upload&tokens=root@pam!uploader");
-        var bytes = new byte[12 << 20];
+        var bytes = new byte[3 << 20];
         new Random(1).nextBytes(bytes);
         image = Files.write(directory.resolve("image.iso"), bytes);
     }

@@ -53,7 +53,7 @@ abstract class FrameChannel implements ByteChannel {
             current = frame.get();
         }
         int count = Math.min(target.remaining(), current.remaining());
-        target.put(current.array(), current.position(), count);
+        target.put(current.slice(current.position(), count));
         current.position(current.position() + count);
         return count;
     }
