@@ -93,17 +93,20 @@ record Delegation(String caller, Permissions before, Set<String> rootTokens) {
 
     /**
      * A token without the grant must not decide who is root-equivalent: it could log in as a user that it has created. Nor does it hand out
-     * {@code Sys.Modify} beyond its own, which allows privileged containers.
+     * {@code Sys.Modify} or {@code Datastore.Allocate} beyond its own, which allow privileged containers and mounts.
      */
     private Optional<String> rootAccess(String principal, Permissions after) {
-        return Stream.of(GRANT, "Sys.Modify")
-                .filter(_ -> lacksGrant(caller))
-                .filter(privilege ->
-                        privilege.equals(GRANT) ? !lacksGrant(principal) : !before.holds(caller, privilege, "/"))
-                .filter(privilege -> before.holds(principal, privilege, "/") != after.holds(principal, privilege, "/"))
-                .findFirst()
-                .map(privilege -> caller + " needs the grant root-access to change whether " + principal + " has "
-                        + privilege + " on /");
+        for (var privilege :
+                lacksGrant(caller) ? List.of(GRANT, "Sys.Modify", "Datastore.Allocate") : List.<String>of()) {
+            var path = privilege.startsWith("Datastore") ? "/storage" : "/";
+            boolean restricted =
+                    privilege.equals(GRANT) ? !lacksGrant(principal) : !before.holds(caller, privilege, path);
+            if (restricted && before.holds(principal, privilege, path) != after.holds(principal, privilege, path)) {
+                return Optional.of(caller + " needs the grant root-access to change whether " + principal + " has "
+                        + privilege + " on " + path);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean lacksGrant(String principal) {

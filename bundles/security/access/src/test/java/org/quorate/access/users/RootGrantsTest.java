@@ -145,6 +145,7 @@ class RootGrantsTest {
                 "user:left@pve:1:0::::::",
                 "acl:1:/:root@pam!bare:Terraform:",
                 "acl:1:/:ann@pve:Administrator:",
+                "acl:1:/storage:ann@pve:PVEDatastoreAdmin:",
                 "acl:1:/:ann@pve:NoAccess:"
             })
     void aTokenWithoutTheGrantDoesNotDecideWhoIsRoot(String line) throws Exception {
@@ -154,7 +155,7 @@ class RootGrantsTest {
         var token = "ann@pve!terraform";
         var limited = new Delegation(token, Permissions.of(before), Set.of("root@pam!bare"));
         assertThat(limited.escalation(after)).get().asString().contains("root-access");
-        assertThat(limited.escalation(Permissions.of(before + "acl:1:/:bob@pve:PVEAdmin:")))
+        assertThat(limited.escalation(Permissions.of(before + "acl:1:/:bob@pve:PVEVMAdmin:")))
                 .isEmpty();
         assertThat(new Delegation(token, Permissions.of(before), Set.of(token)).escalation(after))
                 .isEmpty();
