@@ -92,11 +92,12 @@ final class Ordeal {
                 qm destroy $id
                 cd /var/lib/vz/dump
                 qmrestore vzdump-qemu-$id-*.qva $template --storage shared
+                qm move-disk $template %s0 local-dir --delete 1
                 qm template $template
                 qm clone $template $id --storage local-dir
                 qm destroy $template
                 qm set $id --net0 "$nic"
-                qm start $id""".formatted(vm.id));
+                qm start $id""".formatted(vm.id, vm.hardware.bus()));
         lowerPriority(vm, n1);
         vm.found = vm.guest.awaitProgress().found();
         assertThat(vm.found).as("the last write on the copy").isGreaterThanOrEqualTo(written);

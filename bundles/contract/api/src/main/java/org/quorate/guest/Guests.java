@@ -102,6 +102,12 @@ public interface Guests {
         throw unsupported();
     }
 
+    /** Moves the {@code disk} of a stopped guest to a {@code storage}, and returns the UPID. */
+    default String moveDisk(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
     /** Writes stopped guests to archives as {@code vzdump} does, and returns the UPID. {@link #create} restores them. */
     default String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
         throw unsupported();

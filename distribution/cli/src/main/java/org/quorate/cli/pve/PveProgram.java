@@ -13,11 +13,11 @@ public final class PveProgram {
     public static boolean isUnsupported(String program, String verb) {
         var verbs = switch (program) {
             case "qm" ->
-                "cleanup clone delsnapshot disk import importdisk importovf listsnapshot monitor move-disk"
-                        + " move_disk mtunnel nbdstop remote-migrate rescan resize rollback sendkey showcmd snapshot template unlink vncproxy wait";
+                "cleanup delsnapshot import importovf listsnapshot monitor mtunnel nbdstop remote-migrate rescan rollback"
+                        + " sendkey showcmd snapshot unlink vncproxy wait";
             case "pct" ->
-                "clone cpusets delsnapshot df fsck fstrim listsnapshot mount move-volume move_volume pull push remote-migrate"
-                        + " rescan resize restore rollback snapshot template unmount";
+                "cpusets delsnapshot df fsck fstrim listsnapshot mount move-volume move_volume pull push remote-migrate"
+                        + " rescan rollback snapshot unmount";
             case "pvenode" -> "acme cert config task wakeonlan";
             case "pvesm" -> "apiinfo export extractconfig import prune-backups scan";
             case "pvesr" -> "finalize-local-job prepare-local-job run set-state";

@@ -90,6 +90,23 @@ final class Disks {
         return disk.volumeId().isPresent() && !disk.isCdrom();
     }
 
+    /** Returns an attached disk that the guest owns and may change. */
+    static GuestDisk requireOwn(GuestFile file, String key) throws GuestException {
+        var guest = file.guest();
+        if (file.isSet("template")) {
+            throw guest.error(Kind.CONFLICT, "the disks of a template cannot change; use a clone");
+        }
+        var disks = attached(guest, file.settings());
+        disks.removeIf(disk -> !hasData(disk) || !isOwned(guest, disk));
+        return disks.stream()
+                .filter(disk -> disk.key().equals(key))
+                .findFirst()
+                .orElseThrow(() -> guest.error(
+                        Kind.INVALID,
+                        "disk '" + key + "' is not one of the guest's own attached disks, which are "
+                                + disks.stream().map(GuestDisk::key).toList()));
+    }
+
     static boolean isFirmwareState(GuestDisk disk) {
         return disk.key().equals("efidisk0") || disk.key().equals("tpmstate0");
     }

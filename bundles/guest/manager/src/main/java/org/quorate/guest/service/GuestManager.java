@@ -128,6 +128,13 @@ public final class GuestManager implements Guests, HealthCheck {
     }
 
     @Override
+    public String moveDisk(Caller caller, String type, long id, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        var guest = GuestId.of(type, id);
+        return tasks.run(guest.taskType("move"), guest, caller, new DiskMove(host, caller, guest, parameters)::perform);
+    }
+
+    @Override
     public String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
         return new Backup(host, streams, caller, parameters).submit(tasks, caller);
     }

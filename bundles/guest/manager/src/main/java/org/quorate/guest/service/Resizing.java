@@ -62,18 +62,10 @@ final class Resizing {
         if (!skipLock) {
             file.requireUnlocked();
         }
-        if (file.isSet("template")) {
-            throw guest.error(Kind.CONFLICT, "the disks of a template cannot change; resize a clone");
+        var disk = Disks.requireOwn(file, key);
+        if (Disks.isFirmwareState(disk)) {
+            throw guest.error(Kind.INVALID, "disk " + key + " has a fixed size; name another disk");
         }
-        var disks = Disks.attached(guest, file.settings());
-        disks.removeIf(disk -> !Disks.hasData(disk) || Disks.isFirmwareState(disk) || !Disks.isOwned(guest, disk));
-        var disk = disks.stream()
-                .filter(found -> found.key().equals(key))
-                .findFirst()
-                .orElseThrow(() -> guest.error(
-                        Kind.INVALID,
-                        "disk '" + key + "' cannot be resized; the guest's own disks are "
-                                + disks.stream().map(GuestDisk::key).toList()));
         privileges.requireSpace(disk.volumeId().orElseThrow().storage());
         return disk;
     }

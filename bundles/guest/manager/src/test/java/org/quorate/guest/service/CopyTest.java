@@ -91,7 +91,7 @@ class CopyTest {
         }
         assertThat(tasks).map(node::await).containsOnly("OK");
         assertThat(node.config(104)).contains("vm-104-disk-0").doesNotContain("template");
-        assertThatThrownBy(() -> resize("scsi0", "+1G")).hasMessageContaining("resize a clone");
+        assertThatThrownBy(() -> resize("scsi0", "+1G")).hasMessageContaining("use a clone");
     }
 
     @Test
@@ -172,5 +172,24 @@ class CopyTest {
         assertThatThrownBy(() -> resize("scsi0", "40")).hasMessageContaining("cannot shrink");
         assertThatThrownBy(() -> resize("scsi0", "+9999999999999999T")).hasMessageContaining("at most");
         assertThatThrownBy(() -> resize("ide2", "2G")).hasMessageContaining("[scsi0]");
+    }
+
+    @Test
+    void aMovedDiskKeepsItsOldVolumeUnlessThatIsToBeDeleted() throws Exception {
+        node.tree.texts().put("storage.cfg", node.read("storage.cfg") + "\ndir: other\n\tpath /d\n");
+        var before = node.config(100);
+        assertThatThrownBy(() -> move("local", "1")).hasMessageContaining("already on this storage");
+        assertThat(move("full", "1")).contains("no space");
+        assertThat(node.config(100)).isEqualTo(before);
+        assertThat(move("other", "0")).isEqualTo("OK");
+        assertThat(node.config(100)).contains("scsi0: other:100/vm-100-disk-0.raw,iothread=1", "unused1: " + DISK);
+        assertThat(move("local", "1")).isEqualTo("OK");
+        assertThat(node.config(100) + node.volumes.existing).doesNotContain("other:");
+        assertThat(node.volumes.copies).endsWith("other:100/vm-100-disk-0.raw local:100/vm-100-disk-2.raw");
+    }
+
+    private String move(String storage, String delete) throws Exception {
+        return node.await(node.manager.moveDisk(
+                ROOT, "qemu", 100, Map.of("disk", "scsi0", "storage", storage, "delete", delete)));
     }
 }

@@ -71,7 +71,7 @@ record Request(
                 Duration.ofSeconds(Long.parseLong(
                         value(given, "timeout", "[0-9]{1,9}", "seconds").orElse("180"))),
                 storages(given),
-                limit.isPresent() ? bytes(limit.get()) : configuredLimit(defaults),
+                limit.isPresent() ? bytes(limit.get()) : defaults.bandwidthLimit("migration"),
                 mode.map("secure"::equals).orElseGet(() -> isSecure(defaults)),
                 network.or(defaults::migrationNetwork));
     }
@@ -105,7 +105,7 @@ record Request(
         for (var storage : storages.values()) {
             require(caller, "Datastore.AllocateSpace", "/storage/" + storage);
         }
-        long configured = given.containsKey("bwlimit") ? configuredLimit(defaults) : 0;
+        long configured = given.containsKey("bwlimit") ? defaults.bandwidthLimit("migration") : 0;
         if (configured > 0 && (bytesPerSecond == 0 || bytesPerSecond > configured) && !caller.may("Sys.Modify", "/")) {
             throw new GuestException(
                     Kind.DENIED,
@@ -149,18 +149,6 @@ record Request(
     private static boolean isSecure(DatacenterConfig defaults) {
         var parts = List.of(defaults.options().getOrDefault("migration", "").split("\\s*,\\s*"));
         return !parts.contains("insecure") && !parts.contains("type=insecure");
-    }
-
-    private static long configuredLimit(DatacenterConfig defaults) {
-        var text = defaults.options().getOrDefault("bwlimit", "");
-        for (var name : List.of("migration", "default")) {
-            var found = Pattern.compile("(?:^|,)\\s*" + name + "=(" + KIBIBYTES + ")\\s*(?:,|$)")
-                    .matcher(text);
-            if (found.find()) {
-                return bytes(found.group(1));
-            }
-        }
-        return 0;
     }
 
     private static long bytes(String kibibytes) {

@@ -118,6 +118,29 @@ public final class VmOperations extends ImageOperations implements OperationProv
                                 + format.map(",format="::concat).orElse("")));
     }
 
+    @Operation("Move a disk of a stopped virtual machine to another storage or format.")
+    @Route("POST /nodes/{node}/qemu/{vmid}/move_disk")
+    @Command(value = "vm|qm move-disk {vmid} {disk} {storage}", view = "follow")
+    @Command(value = "qm disk move {vmid} {disk} {storage}", view = "follow")
+    @Allowed(value = "VM.Config.Disk", path = GUEST)
+    @Unsupported("target-digest target-disk target-vmid")
+    public String moveDisk(
+            Target guest,
+            @Field("key of the disk, such as scsi0") String disk,
+            @Field("storage ID") String storage,
+            @Keys({
+                        "format FORMAT: raw, qcow2 or vmdk, on file storage",
+                        "delete: delete the old volume instead of keeping it as unusedN",
+                        GuestOptions.BANDWIDTH
+                    })
+                    OpenParameters options)
+            throws InterruptedException {
+        return GuestServices.call(
+                guest.context(),
+                with(options, Map.of("disk", disk, "storage", storage)),
+                values -> services.guests().moveDisk(guest.caller(), type, guest.id(), values));
+    }
+
     @Operation("Detach disks, as the parameter delete of the configuration does.")
     @Route("PUT /nodes/{node}/qemu/{vmid}/unlink")
     @Allowed(value = "VM.Config.Disk", path = GUEST)

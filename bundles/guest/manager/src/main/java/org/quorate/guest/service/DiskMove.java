@@ -1,0 +1,91 @@
+package org.quorate.guest.service;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.quorate.access.Caller;
+import org.quorate.events.Severity;
+import org.quorate.guest.GuestException;
+import org.quorate.guest.GuestException.Kind;
+import org.quorate.pve.formats.GuestDisk;
+
+/** Performs one request to copy a disk of a stopped guest to another storage or format, and to attach the copy in its place. */
+final class DiskMove {
+    private final GuestHost host;
+    private final GuestId guest;
+    private final Privileges privileges;
+    private final String key;
+    private final String storage;
+    private final Optional<String> format;
+    private final Optional<String> digest;
+    private final boolean delete;
+    private final long bytesPerSecond;
+    private final NewVolumes volumes;
+
+    DiskMove(GuestHost host, Caller caller, GuestId guest, Map<String, String> request)
+            throws GuestException, InterruptedException {
+        this.host = host;
+        this.guest = guest;
+        privileges = new Privileges(caller, guest, Optional.empty(), host.files());
+        privileges.require("VM.Config.Disk");
+        var parameters = new Parameters(guest, request);
+        key = parameters.text("disk").orElse("");
+        storage = parameters.storage().orElseThrow(() -> parameters.invalid("storage is required"));
+        format = guest.isVm() ? parameters.choice("format", "raw", "qcow2", "vmdk") : Optional.empty();
+        digest = parameters.text("digest");
+        delete = parameters.flag("delete", false);
+        bytesPerSecond = parameters.bandwidth("move", caller, host.files());
+        parameters.requireNoOthers();
+        privileges.requireSpace(storage);
+        volumes = new NewVolumes(host, guest, _ -> {});
+        check(StoppedGuest.check(host, guest, "move-disk"));
+    }
+
+    private GuestDisk check(GuestFile file) throws GuestException {
+        file.requireDigest(digest);
+        var disk = Disks.requireOwn(file, key);
+        var id = disk.volumeId().orElseThrow();
+        if (id.storage().equals(storage)
+                && format.filter(other -> !other.equals(id.format().orElse("raw")))
+                        .isEmpty()) {
+            throw guest.error(Kind.INVALID, key + " is already on this storage; choose another storage or format");
+        }
+        if (file.config().pending().containsKey(key)
+                || file.config().pendingDeletions().containsKey(key)) {
+            throw guest.error(
+                    Kind.CONFLICT,
+                    key + " has a pending change; run " + guest.command("set", "--revert", key) + " first");
+        }
+        if (delete) {
+            privileges.requireSpace(id.storage());
+        }
+        volumes.requireStorage(disk, storage);
+        return disk;
+    }
+
+    void perform(Consumer<String> log) throws GuestException, InterruptedException {
+        try (var stopped = StoppedGuest.reserve(host, guest, "move-disk", log)) {
+            var disk = check(stopped.file());
+            var edit = new ConfigEdit(host, stopped.file());
+            GuestFile written;
+            boolean mayBeWritten = false;
+            try {
+                var copy = volumes.addCopy(
+                        disk, storage, format, stopped.reserved().activate(disk), bytesPerSecond, log);
+                stopped.verify();
+                edit.delete(key, delete, false);
+                edit.set(key, copy.format(), false);
+                mayBeWritten = true;
+                written = edit.write(log);
+            } catch (GuestException | InterruptedException | RuntimeException e) {
+                if (!mayBeWritten || (e instanceof GuestException refused && refused.kind() != Kind.FAILED)) {
+                    volumes.rollBack(log);
+                }
+                throw e;
+            }
+            host.record(
+                    guest, "configured", Severity.INFO, guest + " was configured: " + key + " was moved to " + storage);
+            edit.deleteDiscarded(written, log);
+        }
+    }
+}
