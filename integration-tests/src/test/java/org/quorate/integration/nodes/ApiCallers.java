@@ -7,6 +7,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class ApiCallers {
         root = login("root@pam");
         privileges =
                 succeed("GET /access/roles/Administrator", "").asJsonObject().keySet();
-        var secret = succeed("POST /access/users/root@pam/token/all", "privsep=0")
+        var secret = succeed("POST /access/users/root@pam/token/all", "privsep=0&root-access=1")
                 .asJsonObject()
                 .getString("value");
         token = List.of("Authorization", "PVEAPIToken=root@pam!all=" + secret);
@@ -51,9 +52,14 @@ final class ApiCallers {
     Answer send(List<String> headers, String request, String form) throws IOException, InterruptedException {
         var words = request.split(" /", 2);
         api.headers = headers.toArray(String[]::new);
-        var response = words[0].matches("GET|DELETE")
-                ? api.call(words[0], words[1] + "?" + form, "")
-                : api.call(words[0], words[1], form);
+        HttpResponse<String> response;
+        if (words[0].matches("GET|DELETE")) {
+            response = api.call(words[0], words[1] + "?" + form, "");
+        } else if (request.endsWith("/upload")) {
+            response = api.upload(words[1] + "?" + form, new byte[1]);
+        } else {
+            response = api.call(words[0], words[1], form);
+        }
         return new Answer(response.statusCode(), parse(response.body()));
     }
 

@@ -73,15 +73,19 @@ class ApiConformanceTest {
     }
 
     @AfterAll
-    static void stop() throws Exception {
-        try {
-            machines.shell(1, "qm:stop 100 --skiplock"); // A VM outlives its node.
-        } finally {
-            machines.close();
-            if (api != null) {
-                api.close();
-            }
+    static void stop() {
+        if (api != null) {
+            api.close();
         }
+        machines.close();
+        // VMs outlive their node. Only this test's have its directory among their arguments.
+        ProcessHandle.allProcesses()
+                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                .filter(process -> process.info().commandLine().orElse("").contains(directory + "/"))
+                .forEach(process -> {
+                    process.destroyForcibly();
+                    process.onExit().join();
+                });
     }
 
     @Test
@@ -90,10 +94,29 @@ class ApiConformanceTest {
         machines.shell(1, "settings:set org.quorate.rest.api compatibility 0.2.0");
         try {
             awaitVersion(product);
+            assertThat(insertSecondRule()).containsExactly("ACCEPT", "DROP");
         } finally {
             machines.shell(1, "settings:unset org.quorate.rest.api compatibility");
         }
         awaitVersion("9.1.0");
+        assertThat(insertSecondRule()).containsExactly("DROP", "ACCEPT");
+    }
+
+    /** Adds a DROP rule with {@code pos=1}, and returns the resulting order of the actions. */
+    private static List<String> insertSecondRule() throws IOException, InterruptedException {
+        var path = " /cluster/firewall/rules";
+        callers.succeed("POST" + path, "type=in&action=ACCEPT");
+        callers.succeed("POST" + path, "type=in&action=DROP&pos=1");
+        var rules = callers.succeed("GET" + path, "").asJsonArray();
+        for (int i = 0; i < rules.size(); i++) {
+            callers.succeed("DELETE" + path + "/0", "");
+        }
+        assertThat(callers.send(callers.root, "GET" + path + "/0", ""))
+                .asString()
+                .contains("no rule at position 0");
+        return rules.stream()
+                .map(rule -> rule.asJsonObject().getString("action"))
+                .toList();
     }
 
     private static void awaitVersion(String version) {
@@ -174,6 +197,10 @@ class ApiConformanceTest {
                 1,
                 "tree:put nodes/n1/lxc/201.conf 'lock: backup'; tree:put nodes/n1/qemu-server/101.conf 'memory: 16'");
         callers.succeed("POST /pools", "poolid=second");
+        machines.shell(1, "qm:create 103 --memory 16; ha:add vm:103 state=stopped");
+        Await.match(
+                "vm:103 \\(n1, stopped",
+                () -> callers.succeed("GET /cluster/ha/status/current", "").toString());
         var task = (JsonString) callers.succeed("POST /nodes/n1/startall", "");
         try (var in = Objects.requireNonNull(ApiConformanceTest.class.getResourceAsStream("conformance.txt"))) {
             return ConformancePlan.parse(new String(in.readAllBytes(), UTF_8)
