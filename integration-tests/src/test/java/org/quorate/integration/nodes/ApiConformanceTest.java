@@ -186,7 +186,8 @@ class ApiConformanceTest {
     private static ConformancePlan prepare() throws IOException, InterruptedException {
         Files.writeString(
                 directory.resolve("interfaces"), "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.1/24\n");
-        var root = Files.createDirectories(directory.resolve("root/etc")).getParent();
+        var root = directory.resolve("root");
+        Files.createDirectories(root.resolve("etc"));
         var template = Files.createDirectories(directory.resolve("data/template/cache"))
                 .resolve("empty.tar.gz");
         assertThat(new Program(Path.of("tar"))
