@@ -1,9 +1,12 @@
 package org.quorate.integration.nodes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.integration.nodes.QemuMonitor.find;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 class GuestMigrationTest {
     /** A boot sector that counts timer ticks at address 0x500: {@code ds = 0; sti; loop: hlt; inc dword [0x500]; jmp loop}. */
     private static final String COUNTER = "31c08ed8fbf466ff060005ebf8";
+
+    /** Counts likewise, and writes each count to the second sector of its disk with {@code int 0x13}. */
+    private static final String WRITER = "31c08ed88ec0fb" + "f466ff060005" + "b80103b90200b600bb0005cd13" + "ebeb";
 
     private static final int MEMORY_MIB = Integer.getInteger("quorate.migration.memory", 32);
     private static final String TYPE = System.getProperty("quorate.migration.type", "secure");
@@ -124,6 +131,51 @@ class GuestMigrationTest {
             assertThat(count(2, 112)).isGreaterThanOrEqualTo(count);
         } finally {
             run(1, "ha-manager", "remove vm:112");
+        }
+    }
+
+    @Test
+    void runsFromCephAndMigratesLive() throws Exception {
+        Requires.programs("ceph-mon", "ceph-mgr", "ceph-osd");
+        var keyring = directory.resolve("ceph/guests.keyring");
+        var ceph = new ProcessBuilder("../bundles/storage/volumes/src/test/resources/ceph-cluster", directory + "/ceph")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (var _ = ceph.getOutputStream()) {
+            var monitor = Objects.requireNonNull(ceph.inputReader(UTF_8).readLine(), "Ceph did not start");
+            run(1, "pvesm", "add rbd ceph --pool vms --username guests --monhost " + monitor + " --keyring " + keyring);
+            var image = Files.write(directory.resolve("writer.raw"), bootDisk(WRITER));
+            run(
+                    1,
+                    "qm",
+                    "create 130 --memory 32 --kvm 0 --efidisk0 ceph:1 --ide2 ceph:cloudinit --boot order=virtio0 --virtio0 ceph:0,iothread=1,aio=native,import-from="
+                            + image);
+            run(1, "qm", "start 130");
+            long count = awaitCounting(1, 130, 0);
+            run(1, "qm", "resize 130 virtio0 2M");
+            run(1, "qm", "migrate 130 n2 --online");
+            count = awaitClean(2, 130, count);
+            awaitCounting(2, 130, count);
+            assertThat(Files.readString(
+                            Path.of("/proc/" + machines("/qemu/130/").getFirst().pid() + "/cmdline")))
+                    .contains("\"driver\":\"rbd\"")
+                    .doesNotContain(find("key = (\\S+)", Files.readString(keyring)));
+            run(2, "qm", "stop 130");
+
+            var disk = run(2, "pvesm", "path " + find("virtio0: ([^,]+)", run(2, "qm", "config 130")))
+                    .strip();
+            new Program(Path.of("qemu-img")).run("convert", "-f", "raw", disk, image.toString());
+            assertThat(image).hasSize(2 << 20);
+            assertThat((long) ByteBuffer.wrap(Files.readAllBytes(image))
+                            .order(ByteOrder.LITTLE_ENDIAN)
+                            .getInt(512))
+                    .as("the count that the guest wrote on n2")
+                    .isGreaterThanOrEqualTo(count);
+            run(2, "qm", "destroy 130");
+            assertThat(run(2, "pvesm", "list ceph")).doesNotContain("vm-130");
+        } finally {
+            Program.ofDistribution().run(words(1, "pvesm", "remove ceph"));
+            ceph.waitFor();
         }
     }
 
@@ -291,11 +343,16 @@ class GuestMigrationTest {
         return Duration.between(from, to).toNanos() / 1e6;
     }
 
-    /** Creates a counting VM on the first node, and returns its disk. */
-    private static Path create(int id, String storage, Path root) throws IOException, InterruptedException {
-        var image = Arrays.copyOf(HexFormat.of().parseHex(COUNTER), 1 << 20);
+    private static byte[] bootDisk(String code) {
+        var image = Arrays.copyOf(HexFormat.of().parseHex(code), 1 << 20);
         image[510] = 0x55;
         image[511] = (byte) 0xaa;
+        return image;
+    }
+
+    /** Creates a counting VM on the first node, and returns its disk. */
+    private static Path create(int id, String storage, Path root) throws IOException, InterruptedException {
+        var image = bootDisk(COUNTER);
         var name = id + "/vm-" + id + "-disk-0.raw";
         Files.createDirectories(root.resolve("images/" + id));
         var disk = Files.write(root.resolve("images/" + name), image);

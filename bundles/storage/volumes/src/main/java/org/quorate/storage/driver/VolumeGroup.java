@@ -128,16 +128,22 @@ record VolumeGroup(String name, StorageTools programs) {
         programs.run(LVM, TIMEOUT, arguments);
     }
 
+    /** Creates a thin volume like {@link #create}. For those, {@code lvcreate} refuses {@code --setautoactivation}. */
     void createThin(String pool, String volume, long bytes, String tag) throws StorageException, InterruptedException {
         lvm(
                 "lvcreate",
                 "--activate=n",
-                "--setautoactivation=n",
                 "--thinpool=" + pool,
                 "--virtualsize=" + sectors(bytes),
                 "--name=" + volume,
                 "--addtag=" + tag,
                 name);
+        try {
+            change(volume, "--setautoactivation=n");
+        } catch (StorageException | InterruptedException e) {
+            remove(volume);
+            throw e;
+        }
     }
 
     /** Grows a volume, using only the given physical extents if there are any. */

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
@@ -157,7 +159,14 @@ final class VolumeGuard {
             var place = place(storage.get());
             return sameName && place.isPresent() && place.equals(own.flatMap(VolumeGuard::place));
         }
-        return (always || sameName || storage.equals(own)) && resolvesHere(name, sameName);
+        return (always || sameName || storage.equals(own))
+                && resolvesHere(name, sameName && !(own.isPresent() && areApart(own.get(), storage.get())));
+    }
+
+    /** A guest's disks have the same names on all block storages, so a failure of one must not block a deletion on another. */
+    private static boolean areApart(StorageDefinition one, StorageDefinition other) {
+        var types = Stream.of(one.type(), other.type()).sorted().collect(Collectors.joining(" "));
+        return types.matches("lvm(thin)? (lvm|lvmthin|rbd)") && !place(one).equals(place(other));
     }
 
     /** Returns where the volumes of a storage are, as far as its keys show. */

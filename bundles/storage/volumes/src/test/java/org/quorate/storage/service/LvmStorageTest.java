@@ -172,7 +172,7 @@ class LvmStorageTest {
                 *data_percent*) echo "4096;twi-a-tz--;$(cat percent)";;
                 lvchange*/data) echo 25.00 >percent;;
                 lvs*) cat rows;;
-                lvcreate*) echo "${6#--name=};4194304;Vwi---tz--;;5" >rows;;
+                lvcreate*) echo "${5#--name=};4194304;Vwi---tz--;;5" >rows;;
                 lvremove*) rm rows;;
                 esac""");
         assertThat(status(node, "thin").usage()).isEmpty();
@@ -180,8 +180,9 @@ class LvmStorageTest {
         assertThat(status(node, "thin").usage()).contains(new StorageUsage(4096, 1024, 3072));
         node.free(disk.id());
         assertThat(changes())
-                .hasSize(5)
+                .hasSize(6)
                 .endsWith(
+                        "lvm lvchange --setautoactivation=n " + DISK,
                         "lvm lvchange --activate=y --ignoreactivationskip " + DISK,
                         "lvm lvchange --activate=n " + DISK,
                         "lvm lvremove --yes " + DISK);
@@ -196,5 +197,13 @@ class LvmStorageTest {
         site.configure(THIN + "\tshared 1\n");
         assertThatThrownBy(() -> node.list("thin")).hasMessageContaining("cannot share a thin pool");
         assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void aFailedCephStorageDoesNotProtectADiskOfTheSameName() throws Exception {
+        site.configure(CONFIG + "\nrbd: ceph\n\tmonhost !\n");
+        site.files.put("nodes/n1/qemu-server/100.conf", "scsi0: ceph:vm-100-disk-0");
+        node.free(allocate(node, "san", "", "").id());
+        assertThat(node.list("san")).isEmpty();
     }
 }
