@@ -1,5 +1,6 @@
 package org.quorate.integration.nodes;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.integration.nodes.QemuMonitor.find;
@@ -49,7 +50,7 @@ class GuestMigrationTest {
 
     @BeforeAll
     static void startCluster() throws Exception {
-        Requires.programs("qemu-system-x86_64", "qemu-img", "qemu-io");
+        Requires.programs("qemu-system-x86_64", "qemu-img", "qemu-io", "swtpm_setup", "genisoimage");
         for (int node = 1; node <= 3; node++) {
             var etc = Files.createDirectories(directory.resolve("n" + node + "/etc"));
             Files.writeString(etc.resolve("quorate.json"), "{\"org.quorate.storage\": {\"local.root\": \"disks\"}}");
@@ -177,6 +178,55 @@ class GuestMigrationTest {
             Program.ofDistribution().run(words(1, "pvesm", "remove ceph"));
             ceph.waitFor();
         }
+    }
+
+    @Test
+    void aTpmAndACloudInitDriveFollowTheirVm() throws Exception {
+        create(104, "common", directory.resolve("common"));
+        run(
+                1,
+                "qm",
+                "set 104 --tpmstate0 local:1,version=v2.0 --ide2 local:cloudinit --ciuser first --cipassword secret");
+        run(1, "qm", "start 104");
+        long count = awaitCounting(1, 104, 0);
+        run(1, "qm", "set 104 --ciuser renamed");
+        assertThat(run(1, "qm", "cloudinit pending 104")).containsPattern("ciuser +first +renamed");
+        run(1, "qm", "cloudinit update 104");
+        assertThat(cluster.file(1, "nodes/n1/qemu-server/104.conf")).content().doesNotContain("PENDING", "first");
+        assertThat(run(1, "qm", "cloudinit dump 104 user")).contains("user: \"renamed\"", "password: \"***");
+        var instance = run(1, "qm", "cloudinit dump 104 meta").strip();
+
+        run(1, "qm", "migrate 104 n2 --online --targetstorage second");
+        awaitCounting(2, 104, count);
+        run(2, "qm", "stop 104");
+        var state = Files.readAllBytes(cluster.home(2).resolve("disks/second/images/104/vm-104-disk-0.raw"));
+        run(2, "qm", "migrate 104 n1 --targetstorage local");
+
+        var images = local(1).resolve("images/104");
+        assertThat(images.resolve("vm-104-disk-0.raw")).hasBinaryContent(state);
+        run(1, "qm", "start 104");
+        assertThat(images.resolve("vm-104-cloudinit.raw")).content(ISO_8859_1).contains("renamed", instance);
+        run(1, "qm", "stop 104");
+    }
+
+    @Test
+    void aTemplateMovesUnlessItHasALinkedClone() throws Exception {
+        var content = Files.readAllBytes(create(105, "local", local(1)));
+        run(1, "qm", "template 105");
+        var clone = Files.createDirectory(local(1).resolve("images/106")).resolve("vm-106-disk-0.qcow2");
+        new Program(Path.of("qemu-img"))
+                .run("create", "-f", "qcow2", "-F", "raw", "-b", "../105/base-105-disk-0.raw", clone.toString());
+        assertThat(Program.ofDistribution()
+                        .run(words(1, "qm", "migrate 105 n2"))
+                        .toString())
+                .contains("linked clone");
+        Files.delete(clone);
+
+        run(1, "qm", "migrate 105 n2 --targetstorage second");
+
+        assertThat(cluster.home(2).resolve("disks/second/images/105/base-105-disk-0.raw"))
+                .hasBinaryContent(content);
+        assertThat(local(1).resolve("images/105/base-105-disk-0.raw")).doesNotExist();
     }
 
     @Test

@@ -38,13 +38,13 @@ final class Allocator {
                     : cloudInitId(services, storage, subject.guest(), format);
             services.volumes().free(id.toString()); // A recovery leaves one behind. It has only generated data.
         } else if (!storage.equals(original.storage())) {
-            id = freeName(storage, format);
+            id = freeName(original, storage, format);
         } else if (!isFree(original.toString())) {
             if (request.flag("fixed")) {
                 throw new StorageException(original + " already exists, and a snapshot or a pending change needs that"
                         + " name; rename or delete the volume on node " + services.self());
             }
-            id = freeName(storage, format);
+            id = freeName(original, storage, format);
             log.accept(original + " already exists and stays untouched");
         }
         var before = entry();
@@ -77,10 +77,16 @@ final class Allocator {
                 && services.volumes().find(volume).isEmpty();
     }
 
-    private VolumeId freeName(String storage, String format)
+    /** Returns whether a volume belongs to a template. */
+    static boolean isBase(VolumeId id) {
+        return id.name().matches("(.*/)?base(vol)?-[^/]+");
+    }
+
+    private VolumeId freeName(VolumeId original, String storage, String format)
             throws GuestException, StorageException, InterruptedException {
         for (int number = 0; ; number++) {
-            var name = (format.equals("subvol") ? "subvol-" : "vm-") + subject.guest() + "-disk-" + number;
+            var name = (isBase(original) ? "base-" : format.equals("subvol") ? "subvol-" : "vm-") + subject.guest()
+                    + "-disk-" + number;
             var id = id(services, storage, subject.guest(), name, format);
             if (!originals.contains(id.toString())
                     && services.volumes().find(id.toString()).isEmpty()) {

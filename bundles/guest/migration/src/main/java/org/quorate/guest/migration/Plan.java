@@ -293,15 +293,23 @@ final class Plan {
         }
     }
 
-    private void checkLocal(GuestDisk disk, VolumeId id, Volume volume) throws GuestException {
+    private void checkLocal(GuestDisk disk, VolumeId id, Volume volume)
+            throws GuestException, StorageException, InterruptedException {
         if (disk.isCdrom()) {
             throw refusal(disk, "is a CD image on local storage; eject it first");
         }
         if (!volume.owner().equals(OptionalLong.of(request.guest()))) {
             throw refusal(disk, "is on local storage and does not belong to this guest; detach it first");
         }
-        if (id.name().matches("(.*/)?base(vol)?-.*")) {
-            throw refusal(disk, "is a base image or a linked clone on local storage, which cannot be copied");
+        if (id.name().matches("(.*/)?base(vol)?-.*/.*")) {
+            throw refusal(disk, "is a linked clone on local storage, which cannot be copied");
+        }
+        if (Allocator.isBase(id)) {
+            for (var other : services.volumes().list(id.storage())) {
+                if (other.id().startsWith(id + "/")) {
+                    throw refusal(disk, "is the base image of the linked clone " + other.id() + "; delete that first");
+                }
+            }
         }
     }
 
