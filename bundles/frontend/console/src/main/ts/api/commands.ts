@@ -27,7 +27,7 @@ export function shellCommand(...words: (string | number)[]): string {
 
 /** Formats a request for `pvesh`. The values of `secrets` are left out; `pvesh` prompts for a password. */
 export function pvesh({ method, path, params = {} }: ApiRequest, secrets: string[] = []): string {
-  const shown = entriesOf(params).filter(([name]) => !secrets.includes(name));
+  const shown = Object.entries(params).filter(([name]) => !secrets.includes(name));
   const hidden = entriesOf(params)
     .filter(([name]) => secrets.includes(name))
     .map(([name]) => (name.endsWith('password') ? ` --${name}` : ` --${name} SECRET`));

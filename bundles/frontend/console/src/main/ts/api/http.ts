@@ -1,5 +1,7 @@
 /** HTTP requests to the REST API, without a session. */
 
+import { postFile, type Transfer } from './transfer';
+
 export const API = '/api2/json/';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
@@ -13,6 +15,8 @@ export interface ApiRequest {
   params?: Params;
   /** A file to send as the body. The parameters then go into the query. */
   upload?: Blob;
+  /** A file to send after the parameters in a multipart form, without a timeout. */
+  transfer?: Transfer;
 }
 
 /** The status of an {@link ApiError} if the node did not respond. */
@@ -66,18 +70,23 @@ function hasSecret(method: Method, params: Params = {}): boolean {
 }
 
 /** Sends a request and returns its `data`. Throws {@link ApiError}. */
-export async function http<T>({ method, path, params, upload }: ApiRequest, headers: Record<string, string> = {}): Promise<T> {
+export async function http<T>(
+  { method, path, params, upload, transfer }: ApiRequest,
+  headers: Record<string, string> = {},
+): Promise<T> {
   const isForm = !upload && (method === 'POST' || method === 'PUT' || hasSecret(method, params));
   let response: Response;
   let reply: { data: T; message?: string; errors?: Record<string, string> };
   try {
-    response = await fetch(API + (isForm ? path : withQuery(path, params)), {
-      method,
-      headers: upload ? { ...headers, 'Content-Type': 'application/octet-stream' } : headers,
-      body: isForm ? new URLSearchParams(entriesOf(params)) : upload,
-      keepalive: method === 'DELETE', // a closing tab ends its terminals
-      signal: AbortSignal.timeout(method === 'GET' ? TIMEOUT_MS.read : TIMEOUT_MS.change),
-    });
+    response = transfer
+      ? await postFile(API + path, headers, entriesOf(params), transfer)
+      : await fetch(API + (isForm ? path : withQuery(path, params)), {
+          method,
+          headers: upload ? { ...headers, 'Content-Type': 'application/octet-stream' } : headers,
+          body: isForm ? new URLSearchParams(entriesOf(params)) : upload,
+          keepalive: method === 'DELETE', // a closing tab ends its terminals
+          signal: AbortSignal.timeout(method === 'GET' ? TIMEOUT_MS.read : TIMEOUT_MS.change),
+        });
   } catch {
     const caveat = method === 'GET' ? '' : ' The change may still have been made; check before you repeat it.';
     throw new ApiError(NO_RESPONSE, `The node is not responding.${caveat}`);

@@ -79,6 +79,11 @@ export function useNodes(): NodeResource[] {
   return (useResources().data ?? []).filter((one) => one.type === 'node').sort((a, b) => compareText(a.node, b.node));
 }
 
+/** Returns the names of the online nodes, without `except`. */
+export function useOnlineNodes(except?: string): string[] {
+  return useNodes().flatMap(({ node, status }) => (status === 'online' && node !== except ? [node] : []));
+}
+
 export function isGuest(resource: Resource): resource is GuestResource {
   return resource.type === 'qemu' || resource.type === 'lxc';
 }

@@ -17,6 +17,9 @@ const ACTIONS: Record<string, string> = {
   config: 'Configure',
   migrate: 'Migrate',
   igrate: 'Migrate',
+  clone: 'Clone',
+  restore: 'Restore',
+  template: 'Create a template from',
 };
 
 const NAMES: Record<string, string> = {
@@ -24,6 +27,11 @@ const NAMES: Record<string, string> = {
   clusterjoin: 'Join a cluster',
   clusterleave: 'Leave the cluster',
   clusterleavecheck: 'Check before leaving',
+  imgcopy: 'Store an upload',
+  migrateall: 'Migrate all guests',
+  resize: 'Resize a disk',
+  vncproxy: 'Show a screen',
+  vzdump: 'Back up',
   plugininstall: 'Install a plugin',
   pluginrollback: 'Roll back a plugin',
   pluginremove: 'Remove a plugin',

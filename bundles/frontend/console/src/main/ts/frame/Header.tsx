@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../api/query';
 import { useClusterStatus } from '../api/resources';
-import type { Reply } from '../api/routes';
 import { logout, user } from '../api/session';
 import { Icon } from '../ui/Icon';
 import { theme } from '../ui/preferences';
@@ -9,7 +8,7 @@ import { Search } from './Search';
 import { DATACENTER, link } from './links';
 
 export function Header({ treeShown, onToggleTree }: { treeShown: boolean; onToggleTree: () => void }): VNode {
-  const version = useQuery<Reply<'GET version'>>('version', { seconds: 0, events: false }).data?.version;
+  const version = useQuery<{ quorate: string }>('version', { seconds: 0, events: false }).data?.quorate;
   const status = useClusterStatus().data;
   const cluster = status?.find(({ type }) => type === 'cluster')?.name;
   const local = status?.find((entry) => entry.local)?.name;

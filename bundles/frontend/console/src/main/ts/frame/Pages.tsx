@@ -27,7 +27,18 @@ function Content<P extends object>({ page, props }: { page: Page<P>; props: P })
 }
 
 /** The IDs of the pages that are not offered below Proxmox VE. */
-const PROXMOX_PAGES = ['resources', 'pools', 'ha', 'ha-rules', 'fencing', 'firewall'];
+const PROXMOX_PAGES = [
+  'resources',
+  'pools',
+  'ha',
+  'ha-rules',
+  'fencing',
+  'firewall',
+  'storage',
+  'replication',
+  'options',
+  'notifications',
+];
 
 const isOmitted = (id: string) => belowProxmox && PROXMOX_PAGES.includes(id);
 
@@ -46,8 +57,9 @@ interface Props<P> {
 }
 
 /** The title of the selected object, the menu of its pages, and the page that the address names. */
-export function Pages<P extends object>({ icon, title, status, actions, pages, props }: Props<P>): VNode {
+export function Pages<P extends object>({ icon, title, status, actions, pages: all, props }: Props<P>): VNode {
   const { subject, page: id } = address.value;
+  const pages = all.filter((one) => one.applies?.(props) ?? true);
   const offered = pages.filter((one) => !isOmitted(one.id) && !denial(one.needs?.(props)));
   const page = id ? pages.find((one) => one.id === id) : offered[0];
   const denied = denial(page?.needs?.(props));

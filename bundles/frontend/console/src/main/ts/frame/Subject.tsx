@@ -4,6 +4,7 @@ import { isGuest, nameOf, TYPE_NAMES, useResources, type Resource } from '../api
 import { CreateGuest } from '../pages/guest/CreateGuest';
 import { GuestActions } from '../pages/guest/GuestActions';
 import { GUEST_PAGES, NODE_PAGES, POOL_PAGES, STORAGE_PAGES, useDatacenterPages } from '../pages/index';
+import { MigrateAll } from '../pages/node/MigrateAll';
 import { Loaded } from '../ui/Layout';
 import { Notice, Status, toneOf } from '../ui/Status';
 import { ManagedByProxmox, Pages } from './Pages';
@@ -26,14 +27,23 @@ function Selected({ resource }: { resource: Resource }): VNode {
   const head = {
     icon: resource.type,
     title: `${TYPE_NAMES[resource.type]} ${nameOf(resource)}${isGuest(resource) ? ` on ${resource.node}` : ''}`,
-    status: resource.type !== 'pool' && <Status tone={toneOf(resource.status)}>{resource.status}</Status>,
+    status: resource.type !== 'pool' && (
+      <Status tone={toneOf(resource.status)}>{isGuest(resource) && resource.template ? 'template' : resource.status}</Status>
+    ),
   };
   switch (resource.type) {
     case 'node':
       return (
         <Pages
           {...head}
-          actions={!belowProxmox && <CreateGuest node={resource.node} />}
+          actions={
+            !belowProxmox && (
+              <>
+                <CreateGuest node={resource.node} />
+                <MigrateAll node={resource} />
+              </>
+            )
+          }
           pages={NODE_PAGES}
           props={{ node: resource }}
         />

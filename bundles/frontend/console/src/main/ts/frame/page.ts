@@ -10,6 +10,8 @@ export interface Page<P = object> {
   group?: string;
   /** The privilege without which the page is not offered. */
   needs?: (props: P) => Need;
+  /** Whether the object has the page. Default: true. */
+  applies?: (props: P) => boolean;
   /** Loads the page's code on first use. */
   load: () => Promise<{ default: ComponentType<P> }>;
 }

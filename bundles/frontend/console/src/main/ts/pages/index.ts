@@ -10,9 +10,14 @@ import * as files from './files/pages';
 import * as firewall from './firewall/pages';
 import * as guest from './guest/pages';
 import * as ha from './ha/pages';
+import * as hardware from './hardware/pages';
 import * as node from './node/pages';
+import * as notifications from './notifications/pages';
+import * as options from './options/pages';
 import * as plugins from './plugins/pages';
+import * as replication from './replication/pages';
 import * as resources from './resources/pages';
+import * as screen from './screen/pages';
 import * as storage from './storage/pages';
 import * as summary from './summary/pages';
 import * as terminal from './terminal/pages';
@@ -24,6 +29,10 @@ const DATACENTER_PAGES: Page[] = [
   ...cluster.datacenter,
   ...ha.datacenter,
   ...fencing.datacenter,
+  ...replication.datacenter,
+  ...options.datacenter,
+  ...storage.datacenter,
+  ...notifications.datacenter,
   ...files.datacenter,
   ...firewall.datacenter,
   ...plugins.datacenter,
@@ -48,7 +57,11 @@ export const NODE_PAGES: Page<{ node: NodeResource }>[] = [
 
 export const GUEST_PAGES: Page<{ guest: GuestResource }>[] = [
   ...guest.guest,
+  ...screen.guest,
   ...terminal.guest,
+  ...hardware.guest,
+  ...storage.guest,
+  ...replication.guest,
   ...firewall.guest,
   ...activity.guest,
 ];

@@ -11,6 +11,7 @@ import { Dialog, openDialog } from './Dialog';
 import { Fields } from './Form';
 import { Buttons, Failure } from './Layout';
 import { Notice } from './Status';
+import { Answers, Steps } from './Steps';
 import { TaskLog } from './TaskLog';
 import { useDraft } from './drafts';
 import { applicable, validate, type Field, type Values } from './fields';
@@ -28,6 +29,7 @@ export interface ActionProps<T> {
   unavailable?: string | false;
   kind?: 'primary' | 'danger';
   wide?: boolean;
+  /** Fields that have a `step` turn the dialog into a wizard. */
   fields?: Field[];
   initial?: Values;
   /** Builds the request. It is called for incomplete values too, to show the command line. */
@@ -59,33 +61,53 @@ export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: (
   const [failure, setFailure] = useState<ApiError | undefined>(undefined);
   const [busy, setBusy] = useState(false);
   const [outcome, setOutcome] = useState<ComponentChildren>(undefined);
+  const [retry, setRetry] = useState<Values | undefined>(undefined);
+  const [position, setPosition] = useState(0);
   const form = useRef<HTMLFormElement>(null);
 
   const { fields, values } = applicable(props.fields ?? [], { ...props.initial, ...draft, ...secrets });
   const passwords = fields.filter(({ type }) => type === 'password').map(({ name }) => name);
 
+  const steps = [...new Set(fields.flatMap(({ step }) => step ?? []))];
+  const visible = fields.filter(({ step }) => step === steps[position]);
+  const isLast = position >= steps.length - 1;
+
+  useEffect(() => form.current?.querySelector<HTMLElement>('.steps ~ .field :enabled')?.focus(), [position]);
   useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid]')?.focus(), [errors]);
+
+  const report = (problems: Values) => {
+    setErrors(problems);
+    const step = fields.find(({ name }) => name in problems)?.step;
+    if (step) {
+      setPosition(steps.indexOf(step));
+    }
+  };
 
   const change = (name: string, value: string) =>
     passwords.includes(name) ? setSecrets({ ...secrets, [name]: value }) : setDraft({ ...draft, [name]: value });
 
   const submit = async () => {
-    const problems = validate(fields, values);
-    setErrors(problems);
+    const problems = validate(isLast ? fields : visible, values);
+    report(problems);
     setFailure(undefined);
     if (busy || Object.keys(problems).length > 0) {
       return;
+    }
+    if (!isLast) {
+      return setPosition(position + 1);
     }
     setBusy(true);
     try {
       const data = await send<T>(props.request(values));
       setDraft(undefined);
       props.onDone?.(data, values);
-      const shown = props.result ? props.result(data, values) : isUpid(data) && <TaskLog upid={data} />;
+      const shown = props.result
+        ? props.result(data, values)
+        : isUpid(data) && <TaskLog upid={data} onFailure={() => setRetry(draft)} />;
       return shown ? setOutcome(shown) : close();
     } catch (thrown) {
       const error = ApiError.of(thrown);
-      setErrors(error.errors);
+      report(error.errors);
       setFailure(error);
     } finally {
       setBusy(false);
@@ -94,10 +116,16 @@ export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: (
   };
 
   if (outcome) {
+    const reopen = () => {
+      setDraft(retry);
+      setRetry(undefined);
+      setOutcome(undefined);
+    };
     return (
       <Dialog key="result" title={title} onClose={close} wide={props.wide}>
         {outcome}
         <Buttons>
+          {retry && <Button label="Back to the form" onClick={reopen} />}
           <button type="submit" onClick={close}>
             Close
           </button>
@@ -108,6 +136,7 @@ export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: (
   const reset = () => {
     setDraft(undefined);
     setRestored(false);
+    setPosition(0);
   };
   return (
     <Dialog key="form" title={title} onClose={close} wide={props.wide}>
@@ -130,15 +159,18 @@ export function ActionDialog<T>({ close, ...props }: ActionProps<T> & { close: (
         {typeof props.children === 'function'
           ? (props.children as (values: Values) => ComponentChildren)(values)
           : props.children}
-        <Fields fields={fields} values={values} errors={errors} onChange={change} />
+        {steps.length > 0 && <Steps steps={steps} position={position} onSelect={setPosition} />}
+        {isLast && position > 0 && <Answers steps={steps.slice(0, -1)} fields={fields} values={values} />}
+        <Fields fields={visible} values={values} errors={errors} onChange={change} />
         {failure && !isAtFields(failure, fields) && <Failure error={failure} except={fields.map(({ name }) => name)} />}
-        <Command text={props.cli?.(values) ?? pvesh(props.request(values), passwords)} />
+        {isLast && <Command text={props.cli?.(values) ?? pvesh(props.request(values), passwords)} />}
         <Buttons>
           <button type="button" onClick={close}>
             Cancel
           </button>
+          {position > 0 && <Button label="Back" onClick={() => setPosition(position - 1)} />}
           <button type="submit" class={props.kind ?? 'primary'} aria-disabled={busy}>
-            {busy ? 'Working…' : (props.confirm ?? props.label)}
+            {busy ? 'Working…' : isLast ? (props.confirm ?? props.label) : 'Next'}
           </button>
         </Buttons>
       </form>

@@ -32,6 +32,15 @@ function including(choices: Choice[], values: string[]): Choice[] {
   return [...choices, ...values.filter((value) => !choices.some((choice) => choice.value === value)).map(choiceOf)];
 }
 
+function Note({ id, error, help }: { id: string; error?: string; help?: string }): VNode {
+  return (
+    <div id={`${id}-note`} class="note">
+      {error && <p class="bad lines">{error}</p>}
+      {help && <p class="quiet">{help}</p>}
+    </div>
+  );
+}
+
 function Row({ field, values, error, onChange }: RowProps): VNode {
   const id = useId();
   const [choices, unlisted] = useChoices(field, values);
@@ -42,12 +51,7 @@ function Row({ field, values, error, onChange }: RowProps): VNode {
   const described = { 'aria-invalid': error ? true : undefined, 'aria-describedby': `${id}-note` };
   const common = { id, name, required, disabled, ...described };
   const onInput = (event: { currentTarget: { value: string } }) => onChange(event.currentTarget.value);
-  const note = (
-    <div id={`${id}-note`} class="note">
-      {error && <p class="bad lines">{error}</p>}
-      {help && <p class="quiet">{help}</p>}
-    </div>
-  );
+  const note = <Note {...{ id, error, help }} />;
 
   if (type === 'multi') {
     const chosen = value.split(',').filter(Boolean);
@@ -130,6 +134,39 @@ function Row({ field, values, error, onChange }: RowProps): VNode {
       </label>
       {control()}
       {note}
+    </div>
+  );
+}
+
+interface FileProps {
+  label: string;
+  /** The extensions that the browser offers. */
+  accept: string[];
+  error: string;
+  help?: string;
+  disabled?: boolean;
+  onChange: (file: File | undefined) => void;
+}
+
+/** A required file. It is not a {@link Field}, because its value is not text. */
+export function FileField({ label, accept, error, help, disabled, onChange }: FileProps): VNode {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id} class="required">
+        {label}
+      </label>
+      <input
+        id={id}
+        type="file"
+        accept={accept.join(',')}
+        required
+        disabled={disabled}
+        aria-invalid={error ? true : undefined}
+        aria-describedby={`${id}-note`}
+        onChange={(event) => onChange(event.currentTarget.files?.[0])}
+      />
+      <Note {...{ id, error, help }} />
     </div>
   );
 }

@@ -29,6 +29,8 @@ export function TimeframeSelect(): VNode {
 export interface HistoryChart extends Pick<ChartProps, 'title' | 'format'> {
   /** Labels by column of `rrddata`. */
   columns: Record<string, string>;
+  /** The column at which the others are capped. */
+  limit?: string;
 }
 
 type Row = { time: number } & Record<string, number | undefined>;
@@ -41,7 +43,7 @@ export function History({ path, charts }: { path: string; charts: HistoryChart[]
       <Loaded query={query}>
         {(rows) => (
           <Columns>
-            {charts.map(({ title, format, columns }) => (
+            {charts.map(({ title, format, columns, limit = '' }) => (
               <Chart
                 key={title}
                 title={title}
@@ -49,7 +51,9 @@ export function History({ path, charts }: { path: string; charts: HistoryChart[]
                 times={rows.map(({ time }) => time)}
                 series={Object.entries(columns).map(([column, label]) => ({
                   label,
-                  values: rows.map((row) => row[column] ?? null),
+                  values: rows.map((row) =>
+                    typeof row[column] === 'number' ? Math.min(row[column], row[limit] ?? Infinity) : null,
+                  ),
                 }))}
               />
             ))}

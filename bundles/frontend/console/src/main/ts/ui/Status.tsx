@@ -35,9 +35,9 @@ export function toneOf(status: string): Tone {
   return status === 'stopped' || status === 'unknown' ? 'quiet' : 'warn';
 }
 
-/** Returns `used / total`, if both are known. */
+/** Returns `used / total`, if both are known. It is at most 1, although older nodes count QEMU's own memory for a VM. */
 export function shareOf(used: number | undefined, total: number | undefined): number | undefined {
-  return used === undefined || !total ? undefined : used / total;
+  return used === undefined || !total ? undefined : Math.min(1, used / total);
 }
 
 /** A bar for a share between 0 and 1. `total` is the capacity in bytes. */

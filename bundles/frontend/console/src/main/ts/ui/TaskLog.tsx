@@ -58,8 +58,13 @@ function useTask(upid: string): TaskState {
 }
 
 /** The progress, the log and the result of a task. */
-export function TaskLog({ upid }: { upid: string }): VNode {
+export function TaskLog({ upid, onFailure }: { upid: string; onFailure?: () => void }): VNode {
   const { lines, exit, error } = useTask(upid);
+  useEffect(() => {
+    if (exit !== undefined && exit !== 'OK' && !exit.startsWith('WARNINGS')) {
+      onFailure?.();
+    }
+  }, [exit, onFailure]);
   const log = useRef<HTMLPreElement>(null);
   const following = useRef(true);
   useLayoutEffect(() => {

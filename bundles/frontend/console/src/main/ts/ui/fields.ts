@@ -26,6 +26,10 @@ export interface Field {
   help?: string;
   /** A hint for password managers. */
   autocomplete?: string;
+  /** The page of a wizard that has the field. */
+  step?: string;
+  /** Returns the value until one is given. It may depend on earlier fields. */
+  preset?: (values: Values) => string | undefined;
   /** Whether the field applies. A field that does not is hidden and has no value. */
   when?: (values: Values) => boolean;
   /** Returns the problem of a value that is not empty; empty if it has none. */
@@ -37,12 +41,31 @@ export function optionsFrom<T>(path: string, options: (data: T) => Option[]): Op
   return { path, options };
 }
 
+/** Returns options from their labels by value. */
+export function labeled(labels: Values): Option[] {
+  return Object.entries(labels).map(([value, label]) => ({ value, label }));
+}
+
+/** Returns a checkbox. */
+export function flag(name: string, label: string, checked = false): Field {
+  return { name, label, type: 'checkbox', preset: () => (checked ? '1' : '0') };
+}
+
+/** Returns a field for a whole number. */
+export function whole(name: string, label: string, minimum: number, placeholder?: string): Field {
+  const check = (value: string) =>
+    /^\d+$/.test(value) && Number(value) >= minimum ? '' : `Enter a whole number from ${minimum}.`;
+  return { name, label, type: 'number', placeholder, check };
+}
+
 /** Returns the fields that apply, and their values. */
 export function applicable(fields: Field[], given: Values): { fields: Field[]; values: Values } {
-  const valueOf = ({ name, type }: Field): [string, string] => [name, given[name] ?? (type === 'checkbox' ? '0' : '')];
-  const all = { ...given, ...Object.fromEntries(fields.map(valueOf)) };
+  const all = { ...given };
+  for (const { name, type, preset } of fields) {
+    all[name] ??= preset?.(all) ?? (type === 'checkbox' ? '0' : '');
+  }
   const shown = fields.filter(({ when }) => when?.(all) ?? true);
-  return { fields: shown, values: Object.fromEntries(shown.map(valueOf)) };
+  return { fields: shown, values: Object.fromEntries(shown.map(({ name }) => [name, all[name] ?? ''])) };
 }
 
 /** Returns the problems that can be found without the API, by field name. */

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { pvesh } from '../../api/commands';
 import { useQuery } from '../../api/query';
-import { denial } from '../../api/rights';
+import { denial, ROOT_EQUIVALENT } from '../../api/rights';
 import { requestTo, type Reply } from '../../api/routes';
 import { user } from '../../api/session';
 import { Action } from '../../ui/Action';
@@ -10,6 +10,7 @@ import { Loaded, Section } from '../../ui/Layout';
 import { Notice, Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import type { Field, Values } from '../../ui/fields';
+import { yesNo } from '../../ui/format';
 import { COMMENT, edited, EXPIRY, expiryDate, isSet, pveum, stateOf, USERS, type State, type Token, type User } from './accounts';
 import { toManageCredentials } from './needs';
 
@@ -26,14 +27,24 @@ const SETTINGS: Field[] = [
     type: 'checkbox',
     help: 'The token has only the roles that are granted to it, within those of its user. Otherwise it has all privileges of the user.',
   },
+  {
+    name: 'root-access',
+    label: 'Root access',
+    type: 'checkbox',
+    help: 'Lets the token read priv/, open shells and run programs as root, if its privileges allow that.',
+    when: () => !denial(ROOT_EQUIVALENT),
+  },
   EXPIRY,
   COMMENT,
 ];
+
+const hasRootAccess = (token: object) => 'root-access' in token && Boolean(token['root-access']);
 
 const COLUMNS: Column<Row>[] = [
   { title: 'Token', value: (row) => row.id },
   { title: 'State', value: ({ state }) => state.text, cell: ({ state }) => <Status tone={state.tone}>{state.text}</Status> },
   { title: 'Privileges', value: (row) => (isSet(row.privsep) ? 'Separate' : 'Those of the user') },
+  { title: 'Root access', value: (row) => yesNo(hasRootAccess(row)) },
   { title: 'Expires', value: (row) => expiryDate(row.expire) || 'Never' },
   { title: 'Comment', wrap: true, value: (row) => row.comment },
 ];
@@ -52,7 +63,7 @@ function rowsOf(owner: User): Row[] {
 function AddToken({ users }: { users: User[] }): VNode {
   const owners = users.filter((one) => !denial(toManageCredentials(one))).map(({ userid }) => userid);
   const only = users.length === 1 ? users[0] : undefined;
-  const params = (values: Values) => edited({}, { ...values, userid: '', tokenid: '' });
+  const params = (values: Values) => edited({ 'root-access': '0' }, { ...values, userid: '', tokenid: '' });
   return (
     <Action<Reply<'POST access/users/{userid}/token/{tokenid}'>>
       label="Add token"
@@ -94,8 +105,13 @@ function AddToken({ users }: { users: User[] }): VNode {
   );
 }
 
-function actions({ id, owner, tokenid, privsep, expire, comment = '' }: Row): VNode {
-  const initial = { privsep: isSet(privsep) ? '1' : '0', expire: expiryDate(expire), comment };
+function actions({ id, owner, tokenid, privsep, expire, comment = '', ...token }: Row): VNode {
+  const initial = {
+    privsep: isSet(privsep) ? '1' : '0',
+    expire: expiryDate(expire),
+    comment,
+    'root-access': hasRootAccess(token) ? '1' : '0',
+  };
   return (
     <>
       <Action

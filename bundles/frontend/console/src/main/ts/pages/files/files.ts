@@ -1,5 +1,6 @@
 /** The API's view of the cluster file system, and the addresses of its entries. */
 
+import { fromBase64 } from '../../api/base64';
 import { withQuery } from '../../api/http';
 import type { ElementOf, Reply } from '../../api/routes';
 import { DATACENTER, link } from '../../frame/links';
@@ -67,5 +68,5 @@ export function procedureOf(path: string): { href: string; title: string; reason
 
 /** Returns the exact bytes of a file. */
 export function blobOf({ content, encoding }: Content): Blob {
-  return new Blob([encoding === 'base64' ? Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0)) : content]);
+  return new Blob([encoding === 'base64' ? fromBase64(content) : content]);
 }

@@ -166,7 +166,7 @@ export function Rules({ scope }: { scope: Scope }): VNode {
       request={(values) => ({
         method: 'POST',
         path: `${scope.route}/rules`,
-        params: { ...filled(parametersOf(values)), pos: query.data?.length },
+        params: { ...filled(parametersOf(values)), position: query.data?.length },
       })}
     />
   );

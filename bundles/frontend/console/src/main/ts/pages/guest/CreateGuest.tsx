@@ -1,115 +1,72 @@
 import type { VNode } from 'preact';
-import { command } from '../../api/commands';
-import { route, type Params } from '../../api/http';
+import { route } from '../../api/http';
 import { useQuery } from '../../api/query';
-import { useNodes, useResources } from '../../api/resources';
-import type { Reply } from '../../api/routes';
-import { Action } from '../../ui/Action';
-import { filled, optionsFrom, type Field, type Values } from '../../ui/fields';
+import { useOnlineNodes, useResources } from '../../api/resources';
+import { denial, type Need } from '../../api/rights';
+import { ActionDialog, Button } from '../../ui/Action';
+import { openDialog } from '../../ui/Dialog';
+import { flag, type Field } from '../../ui/fields';
+import { usePlace } from '../storage/choices';
+import { containerParameters, vmParameters } from './creation';
+import { bridgesPath, NAME, useIdField, type Bridges } from './fields';
+import { containerSteps, vmSteps } from './wizards';
 
-const isVm = ({ type }: Values) => type === 'qemu';
-const isContainer = ({ type }: Values) => type === 'lxc';
-const hasDisk = ({ storage }: Values) => Boolean(storage);
+const WIZARDS = {
+  qemu: { label: 'Create VM', steps: vmSteps, parameters: vmParameters },
+  lxc: { label: 'Create container', steps: containerSteps, parameters: containerParameters },
+};
 
-/** Translates the form to the keys of a guest's configuration. */
-function settings(values: Values): Params {
-  const { name = '', hostname = '', cores = '', memory = '', storage, size, ide2, bridge, ostemplate = '', start } = values;
-  const disk = storage ? `${storage}:${size}` : '';
-  const common = { cores, memory, start: start === '1' ? '1' : '' };
-  return filled(
-    isVm(values)
-      ? {
-          name,
-          ...common,
-          scsi0: disk,
-          ide2: ide2 ? `${ide2},media=cdrom` : '',
-          net0: bridge ? `virtio,bridge=${bridge}` : '',
-          serial0: 'socket',
-        }
-      : { ostemplate, hostname, ...common, rootfs: disk, net0: bridge ? `name=eth0,bridge=${bridge},ip=dhcp` : '' },
+const ALLOCATES: Need = ['VM.Allocate', '/vms'];
+
+/** Returns the pools in which the user may create guests. */
+function usePools(): string[] {
+  return (useResources().data ?? []).flatMap((one) =>
+    one.type === 'pool' && !denial(['VM.Allocate', `/pool/${one.pool}`]) ? [one.pool] : [],
   );
 }
 
-/** Creates a VM or a container with the common settings. The guest's configuration page has the others. */
-export function CreateGuest({ node }: { node?: string }): VNode {
-  const nodes = useNodes().filter(({ status }) => status === 'online');
-  const resources = useResources().data ?? [];
-  const nextId = useQuery<Reply<'GET cluster/nextid'>>('cluster/nextid', { seconds: 0 }).data;
-
-  const storages = (values: Values, content: string) =>
-    resources.flatMap((one) =>
-      one.type === 'storage' && one.node === values.node && one.content.split(',').includes(content) ? [one.storage] : [],
-    );
-  const volumes = (content: string) => (values: Values) =>
-    values.source && values.node
-      ? optionsFrom<Reply<'GET nodes/{node}/storage/{storage}/content'>>(
-          route`nodes/${values.node}/storage/${values.source}/content?content=${content}`,
-          (all) => all.map(({ volid }) => volid),
-        )
-      : [];
-  const bridges = (values: Values) =>
-    values.node
-      ? optionsFrom<Reply<'GET nodes/{node}/network'>>(route`nodes/${values.node}/network?type=bridge`, (all) =>
-          all.map(({ iface }) => iface),
-        )
-      : [];
-
-  const types = [
-    { value: 'qemu', label: 'Virtual machine' },
-    { value: 'lxc', label: 'Container' },
-  ];
-  const fields: Field[] = [
-    { name: 'type', label: 'Type', required: true, options: types },
-    { name: 'node', label: 'Node', required: true, options: nodes.map((one) => one.node) },
-    { name: 'vmid', label: 'ID', type: 'number', required: true },
-    { name: 'name', label: 'Name', when: isVm },
-    { name: 'hostname', label: 'Host name', when: isContainer },
-    { name: 'cores', label: 'Cores', type: 'number' },
-    { name: 'memory', label: 'Memory (MiB)', type: 'number' },
-    {
-      name: 'source',
-      label: 'Install from',
-      placeholder: 'No storage',
-      options: (values) => storages(values, isVm(values) ? 'iso' : 'vztmpl'),
-    },
-    { name: 'ide2', label: 'ISO image', options: volumes('iso'), when: (values) => isVm(values) && Boolean(values.source) },
-    { name: 'ostemplate', label: 'Template', required: true, options: volumes('vztmpl'), when: isContainer },
-    {
-      name: 'storage',
-      label: 'Disk storage',
-      placeholder: 'No disk',
-      options: (values) => storages(values, isVm(values) ? 'images' : 'rootdir'),
-    },
-    { name: 'size', label: 'Disk size (GiB)', type: 'number', required: true, when: hasDisk },
-    { name: 'bridge', label: 'Network bridge', placeholder: 'No network', options: bridges },
-    { name: 'start', label: 'Start at once', type: 'checkbox' },
-  ];
+function Wizard({ type, node, close }: { type: keyof typeof WIZARDS; node?: string; close: () => void }): VNode {
+  const { label, steps, parameters } = WIZARDS[type];
+  const nodes = useOnlineNodes();
+  const pools = usePools();
+  const first = node ?? nodes[0] ?? '';
+  const bridges = useQuery<Bridges>(first ? bridgesPath(first) : null, { seconds: 0, events: false }).data ?? [];
+  const bridge = bridges.find(({ iface }) => iface === 'vmbr0') ?? bridges[0];
+  const all: Record<string, Field[]> = {
+    General: [
+      { name: 'node', label: 'Node', required: true, options: nodes },
+      useIdField('vmid'),
+      NAME[type],
+      { name: 'pool', label: 'Pool', options: pools, required: Boolean(denial(ALLOCATES)), when: () => pools.length > 0 },
+    ],
+    ...steps(usePlace()),
+    Confirm: [flag('start', 'Start at once')],
+  };
   return (
-    <Action
-      label="Create guest"
+    <ActionDialog
+      close={close}
+      label={label}
       confirm="Create"
-      needs={['VM.Allocate', '/vms']}
-      fields={fields}
-      initial={{
-        type: 'qemu',
-        node: node ?? nodes[0]?.node ?? '',
-        vmid: nextId ?? '',
-        cores: '1',
-        memory: '512',
-        size: '8',
-      }}
-      request={(values) => ({
-        method: 'POST',
-        path: route`nodes/${values.node ?? ''}/${values.type ?? ''}`,
-        params: { vmid: values.vmid, ...settings(values) },
-      })}
-      cli={(values) => {
-        const { ostemplate, ...options } = settings(values);
-        const words = isVm(values)
-          ? ['qm', 'create', values.vmid ?? '']
-          : ['pct', 'create', values.vmid ?? '', String(ostemplate ?? 'TEMPLATE')];
-        return `${command(words, options)}  # on ${values.node}`;
-      }}
+      fields={Object.entries(all).flatMap(([step, fields]) => fields.map((field) => ({ ...field, step })))}
+      initial={{ node: first, bridge: bridge?.iface ?? '', ip: 'dhcp' }}
+      request={(values) => ({ method: 'POST', path: route`nodes/${values.node ?? ''}/${type}`, params: parameters(values) })}
     />
+  );
+}
+
+/** The buttons that open the creation wizards. */
+export function CreateGuest({ node }: { node?: string }): VNode {
+  const needs = usePools().length > 0 ? undefined : ALLOCATES;
+  return (
+    <>
+      {(['qemu', 'lxc'] as const).map((type) => (
+        <Button
+          key={type}
+          label={WIZARDS[type].label}
+          needs={needs}
+          onClick={() => openDialog((close) => <Wizard type={type} node={node} close={close} />)}
+        />
+      ))}
+    </>
   );
 }

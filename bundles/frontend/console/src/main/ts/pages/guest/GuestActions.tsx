@@ -1,7 +1,8 @@
 import type { VNode } from 'preact';
-import { useNodes, type GuestResource } from '../../api/resources';
+import { useOnlineNodes, type GuestResource } from '../../api/resources';
 import { Action } from '../../ui/Action';
 import { filled, type Field, type Values } from '../../ui/fields';
+import { Clone, MakeTemplate } from './Clone';
 import { guestCommand, pathOf, privilegeOn, titleOf } from './guest';
 
 const POWER = {
@@ -29,9 +30,7 @@ function Power({ guest, verb }: { guest: GuestResource; verb: keyof typeof POWER
 }
 
 function Migrate({ guest }: { guest: GuestResource }): VNode {
-  const targets = useNodes()
-    .filter(({ node, status }) => status === 'online' && node !== guest.node)
-    .map(({ node }) => node);
+  const targets = useOnlineNodes(guest.node);
   const runs = guest.status !== 'stopped';
   const isVm = guest.type === 'qemu';
   const fields: Field[] = [
@@ -105,10 +104,10 @@ export function GuestActions({ guest }: { guest: GuestResource }): VNode {
       : ['shutdown', 'reboot', 'stop'];
   return (
     <>
-      {verbs.map((verb) => (
-        <Power key={verb} guest={guest} verb={verb} />
-      ))}
+      {!guest.template && verbs.map((verb) => <Power key={verb} guest={guest} verb={verb} />)}
       <Migrate guest={guest} />
+      <Clone guest={guest} />
+      {stopped && !guest.template && <MakeTemplate guest={guest} />}
       {stopped && <Destroy guest={guest} />}
     </>
   );

@@ -7,11 +7,12 @@ import { History, type HistoryChart } from '../../ui/History';
 import { Columns, Facts, Section } from '../../ui/Layout';
 import { Notice, shareOf, Usage } from '../../ui/Status';
 import { bytes, duration, percent, rate } from '../../ui/format';
+import { Addresses } from './Addresses';
 import { guestCommand, pathOf } from './guest';
 
 const CHARTS: HistoryChart[] = [
   { title: 'CPU', format: percent, columns: { cpu: 'Usage' } },
-  { title: 'Memory', format: bytes, columns: { mem: 'Used', maxmem: 'Configured' } },
+  { title: 'Memory', format: bytes, columns: { mem: 'Used', maxmem: 'Configured' }, limit: 'maxmem' },
   { title: 'Network', format: rate, columns: { netin: 'Received', netout: 'Sent' } },
   { title: 'Disk I/O', format: rate, columns: { diskread: 'Read', diskwrite: 'Written' } },
 ];
@@ -19,7 +20,11 @@ const CHARTS: HistoryChart[] = [
 export default function GuestSummary({ guest }: { guest: GuestResource }): VNode {
   const known = guest.status !== 'unknown';
   const active = known && guest.status !== 'stopped';
-  const notes = useQuery<{ description?: string }>(known ? `${pathOf(guest)}/config` : null, { seconds: 0 }).data?.description;
+  const config = useQuery<{ description?: string; agent?: string | number }>(known ? `${pathOf(guest)}/config` : null, {
+    seconds: 0,
+  }).data;
+  const notes = config?.description;
+  const hasAgent = /(^|,)(enabled=)?(1|on|yes|true)(,|$)/.test(String(config?.agent));
   return (
     <>
       <Section title="Status">
@@ -32,6 +37,7 @@ export default function GuestSummary({ guest }: { guest: GuestResource }): VNode
               Uptime: active && duration(guest.uptime),
               HA: guest.hastate ? <a href={link(DATACENTER, 'ha')}>{guest.hastate}</a> : 'Not managed',
               Pool: guest.pool && <a href={link(['pool', guest.pool])}>{guest.pool}</a>,
+              Addresses: hasAgent && guest.status === 'running' && <Addresses guest={guest} />,
               Tags: guest.tags?.replaceAll(';', ', '),
             }}
           />

@@ -8,6 +8,16 @@ export function pathOf({ node, type, vmid }: GuestResource): string {
   return route`nodes/${node}/${type}/${vmid}`;
 }
 
+/** For `Page.applies`. */
+export function isVm({ guest }: { guest: GuestResource }): boolean {
+  return guest.type === 'qemu';
+}
+
+/** Returns the reason to disable an action that needs a stopped guest. */
+export function unlessStopped({ status }: GuestResource): string | false {
+  return status !== 'stopped' && 'Shut the guest down first.';
+}
+
 export function titleOf({ type, vmid }: GuestResource): string {
   return `${type === 'qemu' ? 'VM' : 'container'} ${vmid}`;
 }

@@ -3,5 +3,4 @@ import type { Page } from '../../frame/page';
 
 export const guest: Page<{ guest: GuestResource }>[] = [
   { id: 'summary', title: 'Summary', load: () => import('./GuestSummary') },
-  { id: 'config', title: 'Configuration', load: () => import('./GuestConfig') },
 ];

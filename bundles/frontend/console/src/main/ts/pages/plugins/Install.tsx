@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { command } from '../../api/commands';
 import { ROOT_EQUIVALENT } from '../../api/rights';
 import { ActionDialog, Button } from '../../ui/Action';
 import { openDialog } from '../../ui/Dialog';
+import { FileField } from '../../ui/Form';
 import { Notice } from '../../ui/Status';
 import { filled, type Field, type Values } from '../../ui/fields';
 import { problemOfJar } from './status';
@@ -18,7 +19,6 @@ const FIELDS: Field[] = [
 ];
 
 function InstallDialog({ close }: { close: () => void }): VNode {
-  const id = useId();
   const [file, setFile] = useState<File | undefined>(undefined);
   const [problem, setProblem] = useState('');
 
@@ -44,23 +44,7 @@ function InstallDialog({ close }: { close: () => void }): VNode {
     >
       <p>The nodes are updated one at a time. If one fails its health check, all nodes are rolled back.</p>
       <Notice tone="warn">A plugin runs with all rights of the node's process. Install only code that you trust.</Notice>
-      <div class="field">
-        <label for={id} class="required">
-          JAR file or product archive
-        </label>
-        <input
-          id={id}
-          type="file"
-          accept=".jar,.zip"
-          required
-          aria-invalid={problem ? true : undefined}
-          aria-describedby={`${id}-note`}
-          onChange={(event) => choose(event.currentTarget.files?.[0])}
-        />
-        <div id={`${id}-note`} class="note">
-          {problem && <p class="bad lines">{problem}</p>}
-        </div>
-      </div>
+      <FileField label="JAR file or product archive" accept={['.jar', '.zip']} error={problem} onChange={choose} />
     </ActionDialog>
   );
 }

@@ -1,20 +1,20 @@
 import type { VNode } from 'preact';
 import { command } from '../../api/commands';
-import { route } from '../../api/http';
+import { route, withQuery } from '../../api/http';
 import { useQuery } from '../../api/query';
 import type { StorageResource } from '../../api/resources';
-import type { ItemOf } from '../../api/routes';
 import { link } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
 import { Table, type Column } from '../../ui/Table';
 import { bytes, time } from '../../ui/format';
-
-type Volume = ItemOf<'GET nodes/{node}/storage/{storage}/content'>;
+import { Restore } from './Restore';
+import { Upload } from './Upload';
+import { storagePath, type Volume } from './choices';
 
 const COLUMNS: Column<Volume>[] = [
-  { title: 'Volume', value: (volume) => volume.volid },
+  { title: 'Volume', wrap: true, value: (volume) => volume.volid },
   { title: 'Content', value: (volume) => volume.content },
   { title: 'Format', value: (volume) => volume.format },
   { title: 'Size', value: (volume) => volume.size, cell: (volume) => bytes(volume.size) },
@@ -26,8 +26,10 @@ const COLUMNS: Column<Volume>[] = [
   { title: 'Created', value: (volume) => time(volume.ctime) },
 ];
 
-export default function StorageContent({ storage }: { storage: StorageResource }): VNode {
-  const path = route`nodes/${storage.node}/storage/${storage.storage}/content`;
+/** The volumes of a storage, or only the backups of one guest. */
+export function Volumes({ storage, backupsOf }: { storage: StorageResource; backupsOf?: number }): VNode {
+  const path = `${storagePath(storage)}/content`;
+  const only = backupsOf ? { content: 'backup', vmid: backupsOf } : {};
   const remove = ({ volid }: Volume) => (
     <Action
       label="Delete"
@@ -41,21 +43,34 @@ export default function StorageContent({ storage }: { storage: StorageResource }
     </Action>
   );
   return (
-    <Section title="Volumes">
-      <Loaded query={useQuery<Volume[]>(path, { seconds: 30, events: false })}>
+    <>
+      <Loaded query={useQuery<Volume[]>(withQuery(path, only), { seconds: 30, events: false })}>
         {(rows) => (
           <Table
-            label="Volumes"
+            label={`Volumes on ${storage.storage}`}
             rows={rows}
             columns={COLUMNS}
             id={(volume) => volume.volid}
-            empty="No volumes."
-            filter
-            actions={remove}
+            empty={backupsOf ? 'No backups.' : 'No volumes.'}
+            filter={!backupsOf}
+            actions={(volume) => (
+              <>
+                {volume.content === 'backup' && <Restore node={storage.node} archive={volume.volid} />}
+                {remove(volume)}
+              </>
+            )}
           />
         )}
       </Loaded>
-      <Command text={command(['pvesm', 'list', storage.storage])} />
+      <Command text={command(['pvesm', 'list', storage.storage], only)} />
+    </>
+  );
+}
+
+export default function StorageContent({ storage }: { storage: StorageResource }): VNode {
+  return (
+    <Section title="Volumes" actions={<Upload storage={storage} />}>
+      <Volumes storage={storage} />
     </Section>
   );
 }

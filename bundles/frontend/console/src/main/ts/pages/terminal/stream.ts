@@ -1,5 +1,6 @@
 /** The client of a terminal session. Offsets make each request repeatable, so a lost response neither drops nor doubles bytes. */
 
+import { fromBase64, toBase64 } from '../../api/base64';
 import { ApiError, NO_RESPONSE, type ApiRequest } from '../../api/http';
 
 export interface Size {
@@ -32,9 +33,6 @@ const GIVE_UP_MS = 120_000;
 const TEMPORARY = [NO_RESPONSE, 401, 503, 595];
 const NOT_FOUND = 404;
 const CLOSED = 409;
-
-const toBase64 = (bytes: Uint8Array) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-const fromBase64 = (text: string) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
 
 export class Stream {
   private open = true;

@@ -1,18 +1,15 @@
 import type { VNode } from 'preact';
 import type { Params } from '../../api/http';
-import { useQuery } from '../../api/query';
 import type { GuestResource } from '../../api/resources';
 import { denial } from '../../api/rights';
-import type { ItemOf } from '../../api/routes';
-import { Action, type ActionProps } from '../../ui/Action';
+import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import type { Field, Values } from '../../ui/fields';
-import { guestCommand, pathOf, privilegeOn, titleOf } from './guest';
-
-type Setting = ItemOf<'GET nodes/{node}/qemu/{vmid}/pending'> & { value?: string | number; pending?: string | number };
+import { guestCommand, privilegeOn, titleOf } from '../guest/guest';
+import { AREAS, changing, useConfiguration, type Configuration, type Entry } from './configuration';
 
 const COMMON_KEYS = ['description', 'tags', 'cores', 'memory', 'onboot', 'startup', 'net0', 'net1', 'protection'];
 const KEYS = {
@@ -20,10 +17,7 @@ const KEYS = {
   lxc: ['hostname', ...COMMON_KEYS, 'swap', 'mp0'],
 };
 
-/** The API checks the privilege of each key; a user with none of them cannot change anything. */
-const PRIVILEGES = ['Options', 'CPU', 'Memory', 'Disk', 'Network', 'HWType', 'CDROM'].map((area) => `VM.Config.${area}`);
-
-const COLUMNS: Column<Setting>[] = [
+const COLUMNS: Column<Entry>[] = [
   { title: 'Key', value: (setting) => setting.key },
   { title: 'Value', wrap: true, value: (setting) => setting.value },
   {
@@ -40,15 +34,11 @@ function valueField(key: string): Field {
   return { name: key, label: 'Value', type: key === 'description' ? 'textarea' : 'text', required: true };
 }
 
-export default function GuestConfig({ guest }: { guest: GuestResource }): VNode {
-  const query = useQuery<Setting[]>(`${pathOf(guest)}/pending`);
-  const digest = query.data?.find(({ key }) => key === 'digest')?.value;
-  const needs = privilegeOn(guest, PRIVILEGES.find((name) => !denial(privilegeOn(guest, name))) ?? 'VM.Config.Options');
-  const setting = (params: (values: Values) => Params): Pick<ActionProps<unknown>, 'needs' | 'request' | 'cli'> => ({
-    needs,
-    request: (values) => ({ method: 'PUT', path: `${pathOf(guest)}/config`, params: { ...params(values), digest } }),
-    cli: (values) => guestCommand(guest, 'set', params(values)),
-  });
+function Keys({ config }: { config: Configuration }): VNode {
+  const { guest, entries } = config;
+  // The API checks the privilege of each key; a user with none of them cannot change anything.
+  const area = AREAS.find((name) => !denial(privilegeOn(guest, `VM.Config.${name}`))) ?? 'Options';
+  const setting = (params: (values: Values) => Params) => changing(config, area, params);
 
   const add = (
     <Action
@@ -61,14 +51,14 @@ export default function GuestConfig({ guest }: { guest: GuestResource }): VNode 
           label: 'Key',
           type: 'text',
           required: true,
-          options: KEYS[guest.type].filter((key) => !query.data?.some((one) => one.key === key)),
+          options: KEYS[guest.type].filter((key) => !entries.some((one) => one.key === key)),
         },
         { ...valueField('value'), help: 'A new disk has the form STORAGE:SIZE, in GiB.' },
       ]}
       {...setting(({ key, value }) => (key ? { [key]: value } : {}))}
     />
   );
-  const actions = ({ key, value, pending, delete: removed }: Setting) => (
+  const actions = ({ key, value, pending, delete: removed }: Entry) => (
     <>
       <Action
         label="Edit"
@@ -88,19 +78,20 @@ export default function GuestConfig({ guest }: { guest: GuestResource }): VNode 
     </>
   );
   return (
-    <Section title="Configuration" actions={add}>
-      <Loaded query={query}>
-        {(all) => (
-          <Table
-            label="Settings"
-            rows={all.filter(({ key }) => key !== 'digest')}
-            columns={COLUMNS}
-            id={({ key }) => key}
-            actions={actions}
-          />
-        )}
-      </Loaded>
+    <Section title="All keys" actions={add}>
+      <Table
+        label="Settings"
+        rows={entries.filter(({ key }) => key !== 'digest')}
+        columns={COLUMNS}
+        id={({ key }) => key}
+        actions={actions}
+      />
       <Command text={guestCommand(guest, 'pending')} />
     </Section>
   );
+}
+
+/** The configuration as it is stored, including the keys that have no form. */
+export default function AllKeys({ guest }: { guest: GuestResource }): VNode {
+  return <Loaded query={useConfiguration(guest)}>{(config) => <Keys config={config} />}</Loaded>;
 }
