@@ -7,6 +7,9 @@ export default defineConfig({
     globalSetup: 'src/test/browser/support/setup.ts',
     // The files share one cluster.
     fileParallelism: false,
+    // Loading Playwright again would cost more than a second for each file.
+    isolate: false,
+    setupFiles: 'src/test/browser/support/teardown.ts',
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000, interval: 200 } },

@@ -29,11 +29,6 @@ function shown(tab: Tab, label: string): Promise<string> {
   return tab.dialog.getByRole('group', { name: label, exact: true }).locator('code').innerText();
 }
 
-async function inspect(tab: Tab, name: string): Promise<void> {
-  await tab.screenshot(`admin ${name}`);
-  await tab.checkAccessibility();
-}
-
 /** After a failed test, runs the commands that remove what it may have left. */
 function afterFailure(...commands: string[]): void {
   onTestFinished(async ({ task }) => {
@@ -62,26 +57,26 @@ test('a new user gets a role on a pool, enrolls TOTP, and uses an API token', as
   await root.submit();
   await root.sees('has 3 bytes', root.dialog.locator('.field'));
   expect(await shown(root, 'Command line')).toMatch(/^pveum user add ann@pve --groups staff --expire \d+ --password$/);
-  await inspect(root, 'add user');
+  await root.inspect('add user');
   await root.fill({ Password: 'first-secret', 'Repeat password': 'first-secret' });
   await root.submit();
   await root.row(/ann@pve.*Active.*2099-12-31.*staff/).waitFor();
-  await inspect(root, 'users');
+  await root.inspect('users');
 
   await root.go('datacenter/roles');
   await root.perform(root.button('Add role'), { Name: 'Watcher', 'VM.Audit': true });
   await root.row(/Watcher.*VM\.Audit/).waitFor();
-  await inspect(root, 'roles');
+  await root.inspect('roles');
   await root.go('datacenter/pools');
   await root.perform(root.button('Add pool'), { Name: 'web' });
   await root.row('web').getByRole('link').click();
   await root.perform(root.button('Add guests'), { 'Guest IDs': '100' });
   await root.row('100 (counter)').waitFor();
-  await inspect(root, 'pool');
+  await root.inspect('pool');
   await root.go('datacenter/permissions');
   await root.perform(root.button('Add permission'), { Path: '/pool/web', 'Grant to': 'group', Group: 'staff', Role: 'Watcher' });
   await root.row(/\/pool\/web.*staff.*Watcher/).waitFor();
-  await inspect(root, 'permissions');
+  await root.inspect('permissions');
 
   const ann = await openConsole('datacenter/account', { user: 'ann@pve', password: 'first-secret', width: 400, dark: true });
   await ann.row(/\/pool\/web.*VM\.Audit/).waitFor();
@@ -132,7 +127,7 @@ test('a new user gets a role on a pool, enrolls TOTP, and uses an API token', as
   }
   await root.go('datacenter/users?user=ann@pve');
   await root.sees('TOTP is locked', root.main);
-  await inspect(root, 'user');
+  await root.inspect('user');
   await root.perform(root.button('Unlock'));
   await root.button('Unlock').waitFor({ state: 'detached' });
 
@@ -141,7 +136,7 @@ test('a new user gets a role on a pool, enrolls TOTP, and uses an API token', as
   expect(await status('version')).toBe(401);
   await root.go('datacenter/tokens');
   await root.row(/ann@pve!probe.*User disabled/).waitFor();
-  await inspect(root, 'tokens');
+  await root.inspect('tokens');
 
   for (const [address, text] of [
     ['tokens', 'probe'],
@@ -200,18 +195,18 @@ test("a plugin's panel follows its installation, update, rollback and removal", 
   await tab.button('Install plugin').click();
   await tab.submit();
   await tab.sees('Select the JAR file', tab.dialog.locator('.field'));
-  await inspect(tab, 'install');
+  await tab.inspect('install');
   await tab.button('Cancel', tab.dialog).click();
   await install(tab, built);
   await tab.sees('is active on 3 nodes.', tab.main);
-  await inspect(tab, 'plugins');
+  await tab.inspect('plugins');
 
   const entry = tab.page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Hello' });
   await entry.click();
   await tab.sees('3 of 3 nodes are online.', tab.main);
   await tab.button('Greet').click();
   await tab.sees('Hello World', tab.main);
-  await inspect(tab, 'panel');
+  await tab.inspect('panel');
 
   // The open panel is replaced without a reload.
   await cluster.node().shell(`plugin:install ${broken}`);
@@ -238,7 +233,7 @@ test('the timeline is filtered by its address, and shows the cause of an event',
   await tab.main.getByLabel('Since').fill('7d');
   await tab.button('Apply').click();
   await tab.main.getByRole('table').waitFor();
-  await inspect(tab, 'timeline');
+  await tab.inspect('timeline');
   await tab.main.getByLabel('Type').fill('config.applied');
   await tab.main.getByLabel('Node').selectOption('n2');
   await tab.button('Apply').click();
@@ -253,7 +248,7 @@ test('the timeline is filtered by its address, and shows the cause of an event',
   await tab.page.reload();
   const chain = tab.dialog.getByRole('list', { name: 'Chain of causes' });
   expect(await chain.innerText()).toMatch(/config\.committed[^]*corosync\.conf[^]*config\.applied on n2/);
-  await inspect(tab, 'event');
+  await tab.inspect('event');
   await tab.button('Close', tab.dialog).click();
   await tab.main.getByLabel('Severity').selectOption('error');
   await tab.button('Apply').click();

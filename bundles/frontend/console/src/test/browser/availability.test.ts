@@ -1,7 +1,7 @@
 /** HA and fencing. No test fences a node. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { openConsole, type Tab } from './support/browser';
+import { openConsole } from './support/browser';
 import { cluster } from './support/nodes';
 
 const n1 = cluster.node();
@@ -11,11 +11,6 @@ async function undo(...commands: string[]): Promise<void> {
   for (const command of commands) {
     await n1.shell(command).catch(() => undefined);
   }
-}
-
-async function inspect(tab: Tab, name: string): Promise<void> {
-  await tab.checkAccessibility();
-  await tab.screenshot(name);
 }
 
 test('a resource and a rule are added, changed and removed', async () => {
@@ -42,13 +37,13 @@ test('a resource and a rule are added, changed and removed', async () => {
     'Other options': 'fake=1',
     'Requested state': 'ignored',
   });
-  await inspect(tab, 'ha add');
+  await tab.inspect('ha add');
   await tab.submit();
   await tab.perform(tab.button('Edit', tab.row('ocf:idle')), { Options: 'agent=heartbeat:Dummy\nOCF_RESKEY_x=a b' });
   expect(await n1.shell('tree:cat ha/resources.cfg')).toMatch(
     /ocf: idle\s+state ignored\s+agent heartbeat:Dummy\s+OCF_RESKEY_x a b/,
   );
-  await inspect(tab, 'ha');
+  await tab.inspect('ha');
   await tab.perform(tab.button('Remove', tab.row('ocf:idle')));
 
   await tab.go('datacenter/ha-rules');
@@ -56,12 +51,12 @@ test('a resource and a rule are added, changed and removed', async () => {
   await tab.fill({ Name: 'my home', 'vm:100': true, n1: true, n2: true, 'Priority of n1': '2', Strict: true });
   await tab.submit();
   await tab.sees('Use letters, digits', tab.dialog.locator('.field').filter({ hasText: 'Name' }));
-  await inspect(tab, 'ha rule dialog');
+  await tab.inspect('ha rule dialog');
   await tab.fill({ Name: 'home' });
   await tab.submit();
   await tab.perform(tab.button('Edit', tab.row(/home.*active.*vm:100.*n1:2, n2/)), { n2: false });
   await tab.row(/n1:2\s*Yes/).waitFor();
-  await inspect(tab, 'ha rules');
+  await tab.inspect('ha rules');
 
   await tab.go('datacenter/ha');
   await tab.button('Migrate', tab.row('vm:100')).click();
@@ -102,7 +97,7 @@ test('a device with a mistake is not committed until it is repaired', async () =
   await tab.button('Add device').click();
   await tab.fill({ Name: 'bmc', Agent: 'fence_ipmilan', ip: '127.0.0.1', password: 'very "secret"' });
   expect(await tab.dialog.innerText()).toContain('password=SECRET');
-  await inspect(tab, 'fence device dialog');
+  await tab.inspect('fence device dialog');
   await tab.submit();
   await tab.sees('+priv/fence/bmc.pw: ***');
   await tab.row(/bmc.*ip=127.0.0.1 password=\*\*\*/, devices).waitFor();
@@ -116,7 +111,7 @@ test('a device with a mistake is not committed until it is repaired', async () =
   await tab.submit();
   await tab.sees(/was not committed.*n2 is a running member/s, tab.dialog);
   await tab.button('Cancel', tab.dialog).click();
-  await inspect(tab, 'fence pending');
+  await tab.inspect('fence pending');
 
   await tab.perform(tab.button('Edit', tab.row('no such', devices)), { plug: 'n2' });
   await tab.sees('connect spare node=n2 plug=n2');
@@ -125,7 +120,7 @@ test('a device with a mistake is not committed until it is repaired', async () =
   await tab.button('Dry run', tab.row('Level 2: spare', nodes)).click();
   await tab.submit();
   await tab.sees('n2 would be fenced.', tab.dialog);
-  await inspect(tab, 'fence dry run');
+  await tab.inspect('fence dry run');
   await tab.button('Close', tab.dialog).click();
   expect(await tab.button('Confirm off', tab.row(/^n2/, nodes)).getAttribute('title')).toBe('n2 is online.');
 
@@ -135,7 +130,7 @@ test('a device with a mistake is not committed until it is repaired', async () =
   await tab.perform(tab.button('Stage'));
   await tab.sees("'devise' must be 'device' or 'connect'");
   expect(await tab.button('Commit').getAttribute('title')).toBe('Correct the problems first.');
-  await inspect(tab, 'fence text');
+  await tab.inspect('fence text');
   await editor.fill(original);
   await tab.perform(tab.button('Stage'));
   await tab.button('Commit').click();

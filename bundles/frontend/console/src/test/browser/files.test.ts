@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { openConsole, type Tab } from './support/browser';
+import { LONG, openConsole, type Tab } from './support/browser';
 import { cluster } from './support/nodes';
 
 const n1 = () => cluster.node();
@@ -30,11 +30,12 @@ async function type(tab: Tab, key: string, text: string): Promise<void> {
 
 async function inspect(tab: Tab, name: string): Promise<void> {
   await tab.loaded();
-  await tab.checkAccessibility();
-  await tab.screenshot(name);
-  await tab.page.setViewportSize({ width: 400, height: 800 });
-  await tab.screenshot(`${name} narrow`);
-  await tab.page.setViewportSize({ width: 1400, height: 900 });
+  await tab.inspect(name);
+  if (LONG) {
+    await tab.page.setViewportSize({ width: 400, height: 800 });
+    await tab.screenshot(`${name} narrow`);
+    await tab.page.setViewportSize({ width: 1400, height: 900 });
+  }
 }
 
 test('a file is validated, combined with a concurrent change, saved and rolled back', async () => {

@@ -1,7 +1,7 @@
 /** Visits the pages that the menus offer. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { openConsole } from './support/browser';
+import { LONG, openConsole } from './support/browser';
 import { AUDITOR, cluster } from './support/nodes';
 import { expectNoFailure, visitAll } from './support/pages';
 
@@ -9,7 +9,7 @@ const SUBJECTS = ['datacenter', 'node/n1', 'guest/100', 'storage/n1/demo'];
 
 /** Returns the subjects for a further pass over the pages: the given one, or all in an extended run. */
 function sample(subject: string): string[] {
-  return process.env.QUORATE_LONG === 'true' ? SUBJECTS : [subject];
+  return LONG ? SUBJECTS : [subject];
 }
 
 test.for([
@@ -26,7 +26,8 @@ test.for([
 
 test('a read-only user sees no error and is offered no change', async () => {
   const tab = await openConsole('datacenter', AUDITOR);
-  const changes = /^(Add|Create|Edit|Remove|Delete|Start|Stop|Shut down|Reboot|Migrate|Commit|Save|Install|Leave|Restore)\b/;
+  const changes =
+    /^(Add|Create|Edit|Remove|Delete|Start|Stop|Shut down|Reboot|Migrate|Commit|Save|Install|Leave|Restore|Upload|Clone|Resize|Detach)\b/;
   const visited = await visitAll(tab, SUBJECTS, async (address) => {
     await expectNoFailure(tab, address);
     // Users manage their own password, tokens and second factors.

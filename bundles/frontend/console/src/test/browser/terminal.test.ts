@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { openConsole, type Tab } from './support/browser';
+import { LONG, openConsole, type Tab } from './support/browser';
 import { AUDITOR, cluster } from './support/nodes';
 
 const screenOf = (tab: Tab) => tab.main.locator('.xterm-rows');
@@ -110,7 +110,7 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('the serial console needs VM.Console, follows the VM, and ends with the privilege', async () => {
+test('the serial console needs VM.Console, and ends with the privilege', async () => {
   const n1 = cluster.node();
   const acl = (verb: string) => n1.program('pveum', 'acl', verb, '/vms/100', '--users', AUDITOR.user, '--roles', 'PVEVMAdmin');
   const tab = await openConsole('guest/100/console', AUDITOR);
@@ -127,7 +127,8 @@ test('the serial console needs VM.Console, follows the VM, and ends with the pri
   await tab.screenshot('terminal serial');
   await tab.checkAccessibility();
 
-  for (const node of ['n3', 'n1']) {
+  // The session follows the VM.
+  for (const node of LONG ? ['n3', 'n1'] : []) {
     await tab.performTask(tab.button('Migrate'), { 'Target node': node });
     await tab.sees('The session has ended: VM 100 has stopped or moved to another node.');
     await tab.sees(`100 (counter) on ${node}`, tab.main);

@@ -4,8 +4,11 @@ import axe from 'axe-core';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
-import { afterAll, expect, onTestFailed, onTestFinished } from 'vitest';
+import { expect, onTestFailed, onTestFinished } from 'vitest';
 import { cluster } from './nodes';
+
+/** Whether this is an extended run, which adds variants and screenshots. */
+export const LONG = process.env.QUORATE_LONG === 'true';
 
 const SCREENSHOTS = 'target/screenshots';
 const QUIET = [
@@ -18,7 +21,10 @@ const QUIET = [
 
 let browser: Promise<Browser> | undefined;
 
-afterAll(async () => (await browser)?.close());
+export async function closeBrowser(): Promise<void> {
+  await (await browser)?.close();
+  browser = undefined;
+}
 
 function launch(): Promise<Browser> {
   const candidates = process.env.PATH.split(delimiter).map((directory) => join(directory, 'chromium'));
@@ -91,12 +97,26 @@ export class Tab {
   async performTask(button: Locator, values: Record<string, string | boolean> = {}): Promise<string> {
     await button.click();
     await this.fill(values);
+    return this.submitTask();
+  }
+
+  /** Submits the dialog, waits for the success of its task, and returns the log. */
+  async submitTask(): Promise<string> {
     await this.submit();
     await this.sees(/The task (succeeded|failed)/, this.dialog);
     const text = await this.dialog.innerText();
     expect(text).toContain('The task succeeded.');
     await this.button('Close', this.dialog).click();
     return text;
+  }
+
+  /** Fills in one step of a wizard after the other. */
+  async advance(...steps: Record<string, string | boolean>[]): Promise<void> {
+    for (const values of steps) {
+      await this.fill(values);
+      await this.inspect((await this.dialog.locator('h2, [aria-current]').allInnerTexts()).join(' '));
+      await this.submit();
+    }
   }
 
   async login(user: string, password: string): Promise<void> {
@@ -127,8 +147,18 @@ export class Tab {
     expect(overflowing, `sideways scrolling on ${this.page.url()}`).toEqual([]);
   }
 
-  async screenshot(name: string): Promise<void> {
-    await this.page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
+  /** In an extended run, records and checks a further state of a page. `pages.test.ts` checks each page once. */
+  async inspect(name: string): Promise<void> {
+    if (LONG) {
+      await this.screenshot(name);
+      await this.checkAccessibility();
+    }
+  }
+
+  async screenshot(name: string, wanted = LONG): Promise<void> {
+    if (wanted) {
+      await this.page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
+    }
   }
 }
 
@@ -165,7 +195,7 @@ export async function openConsole(address: string, options: Options = {}): Promi
   onTestFailed(() => console.log(lastView));
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail') {
-      await tab.screenshot(`failed ${task.name}`);
+      await tab.screenshot(`failed ${task.name}`, true);
       lastView = await tab.page.locator('body').innerText();
     }
     await context.close();

@@ -35,6 +35,8 @@ export default async function setup(): Promise<() => Promise<void>> {
   const directory = (process.env.QUORATE_DEMO ??= await mkdtemp(join(tmpdir(), 'console-')));
   // The system shell reads its profile from user.home, and must not depend on the machine's root user.
   process.env.QUORATE_JAVA_OPTS = `${process.env.QUORATE_JAVA_OPTS ?? ''} -Duser.home=${directory}`;
+  // These short-lived nodes would spend more time in the optimizing compiler than it saves.
+  process.env.QUORATE_JAVA_OPTS += ' -XX:TieredStopAtLevel=1';
   const stop = async () => {
     if (!keep) {
       await run(QUORATE, ['demo', '--stop', '--dir', directory]);

@@ -1,0 +1,6 @@
+/** Runs for each test file. */
+
+import { afterAll } from 'vitest';
+import { closeBrowser } from './browser';
+
+afterAll(closeBrowser);
