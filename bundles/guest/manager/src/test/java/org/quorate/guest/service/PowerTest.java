@@ -167,4 +167,10 @@ class PowerTest {
         assertThat(node.power(100, "stop")).contains("started by Proxmox VE");
         assertThatThrownBy(() -> node.destroy(100)).hasMessageContaining("is running");
     }
+
+    @Test
+    void startsWithAnEmptyBootOrder() throws Exception {
+        node.vm(108, "boot: ");
+        assertThat(node.power(108, "start")).isEqualTo("OK");
+    }
 }

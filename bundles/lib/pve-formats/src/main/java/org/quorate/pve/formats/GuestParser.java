@@ -114,8 +114,11 @@ final class GuestParser {
         } else if (!GuestKeys.names(type).contains(key)) {
             reject(key, value, "unknown key '" + key + "'", Spelling.hint(key, GuestKeys.names(type)));
         } else if (value.isEmpty()) {
-            report(key + " has no value; the line is ignored");
-            drop(key, key + " has no value");
+            // Proxmox VE writes an empty boot order for a VM without a boot device.
+            if (!key.equals("boot")) {
+                report(key + " has no value; the line is ignored");
+                drop(key, key + " has no value");
+            }
         } else {
             try {
                 put(key, GuestKeys.convert(type, key, value));
