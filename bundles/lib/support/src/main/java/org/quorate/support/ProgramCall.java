@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -130,6 +131,18 @@ public final class ProgramCall {
     /** Starts a program whose streams and lifetime the caller manages. */
     public Process start() throws IOException {
         return starter.start(builder);
+    }
+
+    /** Starts a program without input that is killed when this process ends, or when the caller closes its standard input. */
+    public Process startDependent() throws IOException {
+        // The kernel's parent-death signal would follow the thread, and the carrier of a virtual thread can exit at any
+        // time.
+        var command = new ArrayList<>(List.of("/bin/sh", "-c", """
+                exec 3<&0
+                (read -r _ <&3; read -r _ _ _ parent _ </proc/self/stat; [ "$parent" != $$ ] || kill -KILL $$) >/dev/null 2>&1 &
+                exec "$@" </dev/null 3<&-""", "sh"));
+        command.addAll(builder.command());
+        return starter.start(builder.command(command).redirectInput(Redirect.PIPE));
     }
 
     /**

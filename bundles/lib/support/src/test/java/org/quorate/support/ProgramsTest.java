@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,5 +172,18 @@ class ProgramsTest {
         assertThat(directories).containsExactly(directory, Path.of("/bin"));
         assertThat(Programs.find("sh", directories)).contains(Path.of("/bin/sh"));
         assertThat(Programs.find("no-such-program", directories)).isEmpty();
+    }
+
+    @Test
+    void aDependentProgramEndsWithThePipeToItsParent() throws Exception {
+        assertThat(Programs.command("sh", "-c", "cat; exit 3").startDependent().waitFor())
+                .isEqualTo(3);
+        var process = Programs.command("tail", "-f", "/dev/null").asWorkload().startDependent();
+        try {
+            process.getOutputStream().close();
+            assertThat(process.onExit().get(1, TimeUnit.MINUTES).exitValue()).isEqualTo(137);
+        } finally {
+            process.destroyForcibly();
+        }
     }
 }

@@ -21,6 +21,9 @@ public record DiskImages(StorageTools programs) {
 
     private static final Set<String> FORMATS = Set.of("raw", "qcow2", "vmdk", "vdi", "vhdx", "vpc");
 
+    /** The exit codes of {@code qemu-img check} for no findings, and for harmless leaks. */
+    private static final Set<Integer> INTACT = Set.of(0, 3);
+
     /** Implements {@link org.quorate.storage.Volumes#inspect}. */
     public Volume inspect(Volume volume) throws StorageException, InterruptedException {
         if (volume.owner().isPresent() && volume.format().equals("subvol")) {
@@ -48,6 +51,13 @@ public record DiskImages(StorageTools programs) {
                 .asJsonObject();
         if (info.getBoolean("encrypted", false)) {
             throw new StorageException("it is encrypted; decrypt it with 'qemu-img convert'");
+        }
+        // QEMU reads the missing end of a truncated image as zeros.
+        if (format.matches("qcow2|vmdk")
+                && !INTACT.contains(programs.status(
+                        QEMU_IMG, TIMEOUT, List.of("check", "-f", format, RbdImage.argument(volume.path()))))) {
+            throw new StorageException(
+                    "it is truncated or damaged; download it again, or examine it with 'qemu-img check'");
         }
         long bytes = info.getJsonNumber("virtual-size").longValue();
         if (bytes <= 0) {

@@ -81,6 +81,19 @@ public final class StorageTools {
         }
     }
 
+    /** Returns the exit status of a program whose output does not matter. */
+    int status(Program program, Duration timeout, List<String> arguments)
+            throws StorageException, InterruptedException {
+        try {
+            return prepare(program, arguments)
+                    .awaitKill(KILL_TIMEOUT)
+                    .run(timeout)
+                    .status();
+        } catch (IOException e) {
+            throw Failures.cannot("run " + program.name(), e);
+        }
+    }
+
     /** Returns the parsed output of a program that prints JSON. */
     JsonValue json(Program program, Duration timeout, List<String> arguments)
             throws StorageException, InterruptedException {
@@ -95,7 +108,7 @@ public final class StorageTools {
     void follow(Program program, List<String> arguments, Consumer<String> output)
             throws StorageException, InterruptedException {
         try {
-            var process = prepare(program, arguments).start();
+            var process = prepare(program, arguments).startDependent();
             try {
                 var errors = new StringBuilder();
                 boolean exited;

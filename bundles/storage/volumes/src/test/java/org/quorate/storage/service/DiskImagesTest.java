@@ -76,6 +76,8 @@ class DiskImagesTest {
         "qemu-img create -f qcow bad.qcow2 1M, bad.qcow2, version",
         "echo text | gzip >bad.raw, bad.raw, unpack it",
         "echo Not Found >bad.qcow2, bad.qcow2, not a qcow2 image",
+        "seq 300000 >a; qemu-img convert -O qcow2 a bad.raw; truncate -s 1M bad.raw, bad.raw, truncated",
+        "seq 300000 >a; qemu-img convert -O vmdk a bad.raw; truncate -s 1M bad.raw, bad.raw, truncated",
         "touch bad.raw, bad.raw, empty"
     })
     void aHostileOrDamagedImageIsRefused(String script, String name, String reason) throws Exception {
