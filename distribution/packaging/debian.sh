@@ -65,7 +65,7 @@ move "$compat" usr/share/bash-completion/completions "$program"/share/bash-compl
     "$program"/share/bash-completion/completions/corosync-*
 mkdir -p "$compat/usr/bin"
 # These names belong to Proxmox VE, so only quorate-compat, which conflicts with its packages, may install them.
-for tool in qm pct ha-manager; do
+for tool in qmrestore qm pct vzdump ha-manager; do
     move "$compat" usr/share/man/man1 "$program/share/man/man1/$tool"*
     move "$compat" usr/share/bash-completion/completions "$program/share/bash-completion/completions/$tool"
 done
@@ -80,8 +80,6 @@ for tool in "$program"/bin/corosync-*; do
     ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/${tool##*/}.8.gz"
 done
 ln -s corosync-tools.8.gz "$compat/usr/share/man/man8/corosync-keygen.8.gz"
-ln -s qm-restore.1.gz "$compat/usr/share/man/man1/qmrestore.1.gz"
-ln -s quorate-guest-backup.1.gz "$compat/usr/share/man/man1/vzdump.1.gz"
 for alias in corosync:quorate-ring pve-cluster:quorate pvedaemon:quorate-api pveproxy:quorate-api; do
     ln -s "${alias#*:}.service" "$compat/usr/lib/systemd/system/${alias%:*}.service"
 done

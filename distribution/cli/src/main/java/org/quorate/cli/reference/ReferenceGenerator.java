@@ -3,8 +3,11 @@ package org.quorate.cli.reference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.quorate.cli.CommandCatalog;
 import org.quorate.cli.client.CorosyncTool;
+import org.quorate.cli.tree.Branch;
+import org.quorate.cli.tree.BranchModel;
 import org.quorate.cli.tree.Catalog;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine;
@@ -30,6 +33,16 @@ public final class ReferenceGenerator {
         var quorate = CommandCatalog.model(catalog);
         writeCompletion(completions, quorate);
         writePages(pages, quorate);
+        var scripts = Map.of(
+                "vzdump",
+                Branch.of(catalog, "guest").child("backup"),
+                "qmrestore",
+                Branch.of(catalog, "qm").child("restore"));
+        for (var script : scripts.entrySet()) {
+            var program = BranchModel.of(script.getValue()).setCommandName(script.getKey());
+            writeCompletion(completions, program);
+            writePage(pages, program);
+        }
         for (var name : CommandCatalog.programs()) {
             var program = CommandCatalog.model(catalog, name);
             writeCompletion(completions, program);
