@@ -30,9 +30,9 @@ record Hardware(Debian release, String bios, String machine, String bus, boolean
     }
 
     GuestBuilder configure(GuestBuilder guest) {
-        guest.bus(bus).format(format).set("machine", machine);
+        guest.bus(bus).format(format).set("machine", machine).set("ide3", "local-dir:cloudinit");
         if (bios.equals("ovmf")) {
-            guest.uefi();
+            guest.uefi().set("tpmstate0", "local-dir:1,version=v2.0");
         }
         if (!iothread) {
             guest.withoutIothread();

@@ -117,6 +117,7 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
 
     @Test
     void theThreeNetworksFailSeparately() {
+        assertThat(n2.run("ls /sys/class/net")).contains("vmbr0");
         assertThat(n2.run("hostname -i")).isEqualTo(n2.address(MANAGEMENT) + "\n");
         assertThat(n1.run("cat /etc/pve/corosync.conf"))
                 .contains("ring0_addr: " + n2.address(LINK0), "ring1_addr: " + n2.address(LINK1))
