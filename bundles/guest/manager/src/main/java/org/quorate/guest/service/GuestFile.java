@@ -64,8 +64,14 @@ final class GuestFile {
             throw new GuestException(
                     Kind.CONFLICT,
                     guest + " is locked (" + lock.get() + "); if that operation has ended, run "
-                            + guest.command("unlock"));
+                            + (isClaim() ? guest.command("destroy", "--skiplock 1") : guest.command("unlock")));
         }
+    }
+
+    /** Returns whether the file only reserves the ID and the volumes of an incomplete guest. */
+    private boolean isClaim() {
+        return settings().getOrDefault("lock", "").matches("create|clone")
+                && settings().keySet().stream().allMatch(key -> key.matches("lock|unused[0-9]+"));
     }
 
     /** Refuses a file with a line that has no effect, because the guest would run differently than the file says. */

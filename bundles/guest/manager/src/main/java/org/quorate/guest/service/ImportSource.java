@@ -23,6 +23,11 @@ record ImportSource(GuestHost host, GuestId guest, GuestDisk source) {
     /** Checks the image without activating it. */
     void check() throws GuestException, StorageException, InterruptedException {
         var subject = source.key() + ": " + OPTION + " " + source.volume();
+        if (source.volumeId().isEmpty() && !source.isHostPath()) {
+            throw guest.error(
+                    Kind.INVALID,
+                    subject + " was not found; give an absolute path or a volume ID such as local:import/NAME");
+        }
         var volume = host.volumes()
                 .find(source.volume())
                 .orElseThrow(() -> guest.error(

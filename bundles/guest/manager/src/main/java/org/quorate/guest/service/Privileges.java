@@ -81,7 +81,9 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
 
     void requireRoot(String action) throws GuestException {
         if (!caller.isRoot()) {
-            throw guest.error(Kind.DENIED, "only root@pam may " + action);
+            var hint =
+                    caller.getName().startsWith("root@pam!") ? "; its API token needs root-access=1 and privsep=0" : "";
+            throw guest.error(Kind.DENIED, "only root@pam may " + action + hint);
         }
     }
 

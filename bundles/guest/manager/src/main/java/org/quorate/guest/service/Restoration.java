@@ -62,6 +62,10 @@ final class Restoration {
             blueprint = read(archive);
             var settings = Settings.of(host, guest);
             blueprint.renewIdentity(settings, unique);
+            if (!unique && blueprint.settings().keySet().stream().anyMatch(Settings::isNetwork)) {
+                notes.add(
+                        "keeping the MAC addresses; do not run this guest alongside the original, or restore with --unique 1");
+            }
             override(settings.normalize(parameters.rest()));
             for (var disk : blueprint.disks()) {
                 plan(disk, archive);
