@@ -262,7 +262,7 @@ export interface Routes {
   'GET nodes/{node}/qemu/{vmid}/agent': { params: { node: string; vmid: number }; reply: Array<{ name: string }> };
   'POST nodes/{node}/qemu/{vmid}/agent': { params: { command: string; node: string; vmid: number }; reply: { result?: unknown } };
   'POST nodes/{node}/qemu/{vmid}/agent/exec': { params: { 'input-data'?: string; command: string; node: string; vmid: number }; reply: { pid: number } };
-  'GET nodes/{node}/qemu/{vmid}/agent/exec-status': { params: { node: string; pid: number; vmid: number }; reply: Record<string, unknown> };
+  'GET nodes/{node}/qemu/{vmid}/agent/exec-status': { params: { node: string; pid: number; vmid: number }; reply: { 'err-data'?: string; 'err-truncated'?: number; 'out-data'?: string; 'out-truncated'?: number; exitcode?: number; exited: number; signal?: number } };
   'POST nodes/{node}/qemu/{vmid}/agent/fsfreeze-freeze': { params: { node: string; vmid: number }; reply: { result?: unknown } };
   'POST nodes/{node}/qemu/{vmid}/agent/fsfreeze-status': { params: { node: string; vmid: number }; reply: { result?: unknown } };
   'POST nodes/{node}/qemu/{vmid}/agent/fsfreeze-thaw': { params: { node: string; vmid: number }; reply: { result?: unknown } };

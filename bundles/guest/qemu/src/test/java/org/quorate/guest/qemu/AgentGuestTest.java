@@ -12,7 +12,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -212,12 +211,13 @@ class AgentGuestTest {
         long pid = operations
                 .exec(VM, List.of("/bin/sh", "-s"), Optional.of(script))
                 .pid();
-        var status = new HashMap<String, Object>();
+        var output = new StringBuilder();
         await(() -> {
-            status.putAll(operations.execStatus(VM, pid));
-            return status.containsKey("exitcode");
+            var status = operations.execStatus(VM, pid);
+            status.output().ifPresent(output::append);
+            return status.exited() && status.exitcode().isPresent();
         });
-        return status.getOrDefault("out-data", "").toString();
+        return output.toString();
     }
 
     /** Polls until the test's timeout. */

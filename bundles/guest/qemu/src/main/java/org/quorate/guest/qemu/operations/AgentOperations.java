@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -23,11 +22,13 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.IndexEntry;
+import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Name;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationException.Kind;
 import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.Secret;
 import org.quorate.spi.operation.Subpaths;
@@ -67,6 +68,17 @@ public final class AgentOperations implements OperationProvider {
 
     /** A program that runs in the guest. */
     public record Started(long pid) {}
+
+    /** The state of a program, and its decoded output once it has exited. */
+    public record ExecStatus(
+            boolean exited,
+            Optional<Long> exitcode,
+            Optional<Long> signal,
+            @JsonName("out-data") Optional<String> output,
+            @JsonName("err-data") Optional<String> errors,
+            @JsonName("out-truncated") Optional<Boolean> outputTruncated,
+            @JsonName("err-truncated") Optional<Boolean> errorsTruncated)
+            implements Reply {}
 
     private final VmFiles files;
     private final Machines machines;
@@ -178,22 +190,34 @@ public final class AgentOperations implements OperationProvider {
     @Operation("Show whether a program in the guest has exited, and its output.")
     @Route(GET + "/exec-status")
     @Allowed(value = UNRESTRICTED, path = VmFiles.VM)
-    public Map<String, Object> execStatus(@Field("guest ID") Vmid vmid, @Field("the result of exec") long pid)
+    public ExecStatus execStatus(@Field("guest ID") Vmid vmid, @Field("the result of exec") long pid)
             throws TreeException, InterruptedException {
         if (!(execute(vmid, "exec-status", Map.of("pid", pid)) instanceof Map<?, ?> reply)) {
             throw failed(vmid, "the guest agent returned no status");
         }
-        var status = new TreeMap<String, Object>();
-        reply.forEach((key, value) -> status.put(key.toString(), value));
         try {
-            for (var key : List.of("out-data", "err-data")) {
-                status.computeIfPresent(
-                        key, (_, data) -> new String(Base64.getDecoder().decode(data.toString()), UTF_8));
-            }
+            return new ExecStatus(
+                    field(reply, "exited", Boolean.class).orElse(false),
+                    field(reply, "exitcode", Long.class),
+                    field(reply, "signal", Long.class),
+                    decoded(reply, "out-data"),
+                    decoded(reply, "err-data"),
+                    field(reply, "out-truncated", Boolean.class),
+                    field(reply, "err-truncated", Boolean.class));
         } catch (IllegalArgumentException _) {
             throw failed(vmid, "the guest agent returned output that is not Base64");
         }
-        return status;
+    }
+
+    private static <T> Optional<T> field(Map<?, ?> reply, String key, Class<T> type) {
+        return Optional.<Object>ofNullable(reply.get(key))
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    private static Optional<String> decoded(Map<?, ?> reply, String key) {
+        return field(reply, key, String.class)
+                .map(data -> new String(Base64.getDecoder().decode(data), UTF_8));
     }
 
     private Object execute(Vmid vmid, String command, Map<String, ?> arguments)
