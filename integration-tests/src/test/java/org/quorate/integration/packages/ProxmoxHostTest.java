@@ -391,9 +391,7 @@ class ProxmoxHostTest {
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 5));
         machines.await(2, "pvecm qdevice status", "\nQNetd host:\\s+192.168.15.4:5403.*\nState:\\s+Connected");
-        if (LONG) {
-            aCorosyncNodeSharesTheQDevice();
-        }
+        aCorosyncNodeSharesTheQDevice();
         hosts.keepingLocks(1, "pvecm qdevice remove");
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));
         MEMBERS.forEach(host -> machines.await(host, "pvecm status", "Expected votes: +3\n.*Quorum: +2"));
