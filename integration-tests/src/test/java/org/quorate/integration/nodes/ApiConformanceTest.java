@@ -184,8 +184,14 @@ class ApiConformanceTest {
 
     /** Creates the files and the task that the plan refers to. */
     private static ConformancePlan prepare() throws IOException, InterruptedException {
-        Files.writeString(
-                directory.resolve("interfaces"), "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.1/24\n");
+        Files.writeString(directory.resolve("interfaces"), """
+                auto vmbr0
+                iface vmbr0 inet static
+                    address 192.0.2.1/24
+                iface vmbr0.7 inet6 static
+                    address 2001:db8::1/64
+                    mtu 1400
+                """);
         var root = directory.resolve("root");
         Files.createDirectories(root.resolve("etc"));
         var template = Files.createDirectories(directory.resolve("data/template/cache"))
