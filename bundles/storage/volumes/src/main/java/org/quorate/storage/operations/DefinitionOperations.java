@@ -204,7 +204,7 @@ public final class DefinitionOperations implements OperationProvider {
                 rules,
                 parameters.withPassword(
                         SchemaParameters.forCreate(rules.keys(), parameters.all(type, rules, context))));
-        SystemDirectories.requireOutside(context.caller(), Map.of(), change.values());
+        SystemDirectories.requireOutside(context.caller(), type, Map.of(), change.values());
         files.updateSections(StorageConfig.FILE, SectionSyntax.STANDARD, DigestParameter.ANY, file -> {
             if (new StorageConfig(file).find(id).isPresent()) {
                 throw OperationException.invalid("storage", "storage '" + id + "' already exists (ID already defined)");
@@ -238,7 +238,8 @@ public final class DefinitionOperations implements OperationProvider {
             var config = new StorageConfig(file);
             var storage = id.in(config);
             var change = validate(storage, parameters, update, context);
-            SystemDirectories.requireOutside(context.caller(), storage.section().properties(), change.values());
+            SystemDirectories.requireOutside(
+                    context.caller(), change.type(), storage.section().properties(), change.values());
             applied.set(change);
             return config.with(storage, change.ofSection(storage.section().properties()));
         });

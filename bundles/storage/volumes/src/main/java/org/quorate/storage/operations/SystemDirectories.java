@@ -18,11 +18,14 @@ final class SystemDirectories {
 
     private SystemDirectories() {}
 
-    /** Refuses changes that place a storage or its content in a system directory, unless the caller is root-equivalent. */
-    static void requireOutside(Caller caller, Map<String, String> before, Map<String, String> changes) {
+    /** Refuses changes that mount a storage or redirect its content in a system directory, unless the caller is root-equivalent. */
+    static void requireOutside(Caller caller, String type, Map<String, String> before, Map<String, String> changes) {
         var after = new HashMap<>(before);
         after.putAll(changes);
-        if (caller.isRootEquivalent() || directories(before).equals(directories(after))) {
+        // Such a storage mounts nothing, and keeps its files in subdirectories of its own, such as template/iso.
+        boolean plain =
+                type.equals("dir") && after.getOrDefault("content-dirs", "").isEmpty();
+        if (plain || caller.isRootEquivalent() || directories(before).equals(directories(after))) {
             return;
         }
         for (var directory : directories(after)) {

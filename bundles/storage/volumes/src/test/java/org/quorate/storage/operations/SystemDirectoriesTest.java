@@ -30,21 +30,25 @@ class SystemDirectoriesTest {
                 "/home/ann/.ssh",
                 "/lib64"
             })
-    void onlyRootPlacesStorageInASystemDirectory(String path) {
+    void onlyRootMountsStorageInASystemDirectory(String path) {
         var keys = Map.of("path", path);
-        assertThatThrownBy(() -> SystemDirectories.requireOutside(TOKEN, Map.of(), keys))
+        assertThatThrownBy(() -> SystemDirectories.requireOutside(TOKEN, "nfs", Map.of(), keys))
                 .hasMessageContaining("root-equivalent");
-        SystemDirectories.requireOutside(new RootCaller(), Map.of(), keys);
-        SystemDirectories.requireOutside(TOKEN, keys, Map.of("disable", "1"));
+        SystemDirectories.requireOutside(new RootCaller(), "nfs", Map.of(), keys);
+        SystemDirectories.requireOutside(TOKEN, "nfs", keys, Map.of("disable", "1"));
+        SystemDirectories.requireOutside(TOKEN, "dir", Map.of(), keys);
+        assertThatThrownBy(() ->
+                        SystemDirectories.requireOutside(TOKEN, "dir", keys, Map.of("content-dirs", "snippets=.")))
+                .hasMessageContaining("root-equivalent");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/mnt/pve/nfs", "/var/lib/vz", "/library", "/home/ann"})
     void contentDirectoriesCountToo(String path) {
         var keys = Map.of("path", path);
-        SystemDirectories.requireOutside(TOKEN, Map.of(), keys);
-        assertThatThrownBy(() ->
-                        SystemDirectories.requireOutside(TOKEN, keys, Map.of("content-dirs", "iso=isos,snippets=.ssh")))
+        SystemDirectories.requireOutside(TOKEN, "dir", Map.of(), keys);
+        assertThatThrownBy(() -> SystemDirectories.requireOutside(
+                        TOKEN, "dir", keys, Map.of("content-dirs", "iso=isos,snippets=.ssh")))
                 .hasMessageContaining(path + "/.ssh");
     }
 }
