@@ -132,6 +132,7 @@ test('an imported image is configured, backed up, restored and cloned, and all g
   await tab.sees(/machine 311/, tab.main);
   await tab.performTask(tab.button('Convert to template'));
   await tab.button('Start').waitFor({ state: 'detached' });
+  await tab.sees(/template/, tab.page.getByRole('tree'));
   await tab.performTask(tab.button('Clone'), { ID: '312', Name: 'copy' });
 
   await tab.go('node/n2/resources');

@@ -88,6 +88,11 @@ export function isGuest(resource: Resource): resource is GuestResource {
   return resource.type === 'qemu' || resource.type === 'lxc';
 }
 
+/** Returns the status to show. The API reports a template as stopped. */
+export function statusOf(resource: NodeResource | GuestResource | StorageResource): string {
+  return isGuest(resource) && resource.template ? 'template' : resource.status;
+}
+
 /** Orders text with its numbers by value, so that n2 precedes n10. */
 export const compareText = new Intl.Collator('en', { numeric: true }).compare;
 

@@ -18,6 +18,7 @@ const ACTIONS: Record<string, string> = {
   migrate: 'Migrate',
   igrate: 'Migrate',
   clone: 'Clone',
+  move: 'Move a disk of',
   restore: 'Restore',
   template: 'Create a template from',
 };

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { belowProxmox } from '../api/host';
-import { isGuest, nameOf, TYPE_NAMES, useResources, type Resource } from '../api/resources';
+import { isGuest, nameOf, statusOf, TYPE_NAMES, useResources, type Resource } from '../api/resources';
 import { CreateGuest } from '../pages/guest/CreateGuest';
 import { GuestActions } from '../pages/guest/GuestActions';
 import { GUEST_PAGES, NODE_PAGES, POOL_PAGES, STORAGE_PAGES, useDatacenterPages } from '../pages/index';
@@ -27,9 +27,7 @@ function Selected({ resource }: { resource: Resource }): VNode {
   const head = {
     icon: resource.type,
     title: `${TYPE_NAMES[resource.type]} ${nameOf(resource)}${isGuest(resource) ? ` on ${resource.node}` : ''}`,
-    status: resource.type !== 'pool' && (
-      <Status tone={toneOf(resource.status)}>{isGuest(resource) && resource.template ? 'template' : resource.status}</Status>
-    ),
+    status: resource.type !== 'pool' && <Status tone={toneOf(resource.status)}>{statusOf(resource)}</Status>,
   };
   switch (resource.type) {
     case 'node':

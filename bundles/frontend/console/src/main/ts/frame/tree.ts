@@ -1,6 +1,6 @@
 /** Arranges the resources as a tree. */
 
-import { compareText, isGuest, nameOf, type Resource } from '../api/resources';
+import { compareText, isGuest, nameOf, statusOf, type Resource } from '../api/resources';
 import type { IconName } from '../ui/Icon';
 import { DATACENTER, link, subjectOf } from './links';
 
@@ -44,7 +44,7 @@ export function inOrder(resources: Resource[]): Resource[] {
 }
 
 function branchOf(resource: Resource): Branch {
-  const status = resource.type === 'pool' ? undefined : resource.status;
+  const status = resource.type === 'pool' ? undefined : statusOf(resource);
   return { href: link(subjectOf(resource)), label: nameOf(resource), icon: resource.type, status, children: [] };
 }
 

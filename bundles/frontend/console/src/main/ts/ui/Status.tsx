@@ -32,7 +32,7 @@ export function toneOf(status: string): Tone {
   if (status === 'offline') {
     return 'bad';
   }
-  return status === 'stopped' || status === 'unknown' ? 'quiet' : 'warn';
+  return ['stopped', 'template', 'unknown'].includes(status) ? 'quiet' : 'warn';
 }
 
 /** Returns `used / total`, if both are known. It is at most 1, although older nodes count QEMU's own memory for a VM. */

@@ -4,6 +4,7 @@ import {
   isGuest,
   keywordsOf,
   nameOf,
+  statusOf,
   TYPE_NAMES,
   useResources,
   type NodeResource,
@@ -41,8 +42,8 @@ const COLUMNS: Column<Resource>[] = [
   { title: 'Node', value: (resource) => (resource.type === 'pool' ? undefined : resource.node) },
   {
     title: 'Status',
-    value: (resource) => (resource.type === 'pool' ? undefined : resource.status),
-    cell: (resource) => resource.type !== 'pool' && <Status tone={toneOf(resource.status)}>{resource.status}</Status>,
+    value: (resource) => (resource.type === 'pool' ? undefined : statusOf(resource)),
+    cell: (resource) => resource.type !== 'pool' && <Status tone={toneOf(resource.status)}>{statusOf(resource)}</Status>,
   },
   usage('CPU', (resource) => (isActive(resource) ? resource.cpu : undefined)),
   usage('Memory', (resource) => (isActive(resource) ? shareOf(resource.mem, resource.maxmem) : undefined)),
