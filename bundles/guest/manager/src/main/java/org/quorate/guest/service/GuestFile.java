@@ -69,7 +69,7 @@ final class GuestFile {
     }
 
     /** Returns whether the file only reserves the ID and the volumes of an incomplete guest. */
-    private boolean isClaim() {
+    boolean isClaim() {
         return settings().getOrDefault("lock", "").matches("create|clone")
                 && settings().keySet().stream().allMatch(key -> key.matches("lock|unused[0-9]+"));
     }

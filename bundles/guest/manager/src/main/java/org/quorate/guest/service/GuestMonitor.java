@@ -110,7 +110,15 @@ final class GuestMonitor {
         for (int i = 0; i < ordered.size(); i++) {
             var guest = ordered.get(i);
             var activity = activities.get(i);
-            observe(guest, activity, recorded, published);
+            if (observe(guest, activity, recorded, published)
+                            .filter(GuestFile::isClaim)
+                            .isPresent()
+                    && isAbandoned(guest)) {
+                found.add(Finding.ofNode(
+                        Severity.WARNING,
+                        guest + " is incomplete, because its creation was interrupted",
+                        "run " + guest.command("destroy", "--skiplock 1") + " on this node, and create it again"));
+            }
             // During a migration, both nodes have a process for a moment. Only a process that stays is reported.
             if (activity.isPresent()
                     && !local.contains(guest)
@@ -144,7 +152,18 @@ final class GuestMonitor {
                         + " on this node");
     }
 
-    private void observe(
+    /** Reads the file again, because the creation may just have ended. Proxmox VE creates its guests without a reservation. */
+    private boolean isAbandoned(GuestId guest) throws GuestException {
+        return !host.proxmox().startsGuests()
+                && !host.reservations().isHeld(guest)
+                && host.files()
+                        .read(guest, host.files().node())
+                        .filter(GuestFile::isClaim)
+                        .isPresent();
+    }
+
+    /** Returns the guest's file, if it belongs to this node. */
+    private Optional<GuestFile> observe(
             GuestId guest, Optional<GuestActivity> activity, List<GuestId> recorded, Map<String, String> published)
             throws GuestException {
         if (activity.isPresent()) {
@@ -162,6 +181,7 @@ final class GuestMonitor {
                     activity.isEmpty() && host.proxmox().activity(guest).isPresent(),
                     published);
         }
+        return file;
     }
 
     /** Runs with the reservation, and releases it without another poll. */

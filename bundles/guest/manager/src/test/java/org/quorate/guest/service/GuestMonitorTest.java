@@ -93,4 +93,19 @@ class GuestMonitorTest {
         monitor.pollAll();
         assertThat(node.volumes.active).isEmpty();
     }
+
+    @Test
+    void reportsAnIncompleteGuestOnlyAfterItsTaskHasGone() throws Exception {
+        var guest = GuestId.of("qemu", 101);
+        try (var _ = node.host.reserve(guest, "clone", GuestHost.BUSY_TIMEOUT)) {
+            node.host.files().create(guest, "clone");
+            monitor.pollAll();
+            assertThat(monitor.findings()).isEmpty();
+        }
+        monitor.pollAll();
+        assertThat(monitor.findings())
+                .singleElement()
+                .asString()
+                .contains("VM 101 is incomplete", "qm destroy 101 --skiplock 1");
+    }
 }
