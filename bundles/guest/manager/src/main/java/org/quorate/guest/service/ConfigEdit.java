@@ -27,6 +27,8 @@ final class ConfigEdit {
     /** The volumes that this edit lets the next start delete. */
     private final Set<String> scheduled = new TreeSet<>();
 
+    private boolean submitted;
+
     ConfigEdit(GuestHost host, GuestFile file) {
         this.host = host;
         this.file = file;
@@ -160,9 +162,15 @@ final class ConfigEdit {
                 }
             }
         }
+        submitted = true;
         var written = host.files().write(file, editor);
         detached.forEach(log);
         return written;
+    }
+
+    /** Returns whether the file may have changed despite a failure. New volumes must then be kept. */
+    boolean mayBeWrittenAfter(Exception failure) {
+        return submitted && !(failure instanceof GuestException refused && refused.kind() != Kind.FAILED);
     }
 
     private void requireUnused(Set<String> volumes, List<GuestDisk> kept) throws GuestException, InterruptedException {

@@ -68,17 +68,15 @@ final class DiskMove {
             var disk = check(stopped.file());
             var edit = new ConfigEdit(host, stopped.file());
             GuestFile written;
-            boolean mayBeWritten = false;
             try {
                 var copy = volumes.addCopy(
                         disk, storage, format, stopped.reserved().activate(disk), bytesPerSecond, log);
                 stopped.verify();
                 edit.delete(key, delete, false);
                 edit.set(key, copy.format(), false);
-                mayBeWritten = true;
                 written = edit.write(log);
             } catch (GuestException | InterruptedException | RuntimeException e) {
-                if (!mayBeWritten || (e instanceof GuestException refused && refused.kind() != Kind.FAILED)) {
+                if (!edit.mayBeWrittenAfter(e)) {
                     volumes.rollBack(log);
                 }
                 throw e;

@@ -127,14 +127,12 @@ final class Reconfiguration {
             var media = new MediumChanges(host, file);
             var changes = new ArrayList<String>();
             GuestFile written;
-            boolean mayBeWritten = false;
             try {
                 volumes.allocate(values, next, log);
                 apply(edit, media, file, running, changes::add);
-                mayBeWritten = true;
                 written = edit.write(changes::add);
             } catch (GuestException | InterruptedException | RuntimeException e) {
-                if (!mayBeWritten || (e instanceof GuestException refused && refused.kind() != Kind.FAILED)) {
+                if (!edit.mayBeWrittenAfter(e)) {
                     media.rollBack(log);
                     volumes.rollBack(log);
                 }
