@@ -28,7 +28,9 @@ public final class FileArguments {
         boolean takesFile = Set.of("importdisk", "import", "restore").contains(words.getLast());
         var resolved = new ArrayList<String>();
         var pending = "";
-        for (var argument : arguments) {
+        for (var given : arguments) {
+            // The manual of Proxmox VE abbreviates this option.
+            var argument = given.replaceFirst("^--?sshkey(?==|$)", "--sshkeys");
             var option = OPTION.matcher(argument);
             if (option.matches()) {
                 var value = option.group(2);

@@ -33,6 +33,7 @@ class FileArgumentsTest {
         Files.writeString(directory.resolve("id.pub"), "\uFEFFssh-rsa AAAA+b\r\n");
         Files.writeString(directory.resolve("id"), "-----BEGIN OPENSSH PRIVATE KEY-----\n");
         assertThat(resolve(directory, "qm set 100 --sshkeys id.pub")).endsWith(" ssh-rsa%20AAAA%2Bb%0A");
+        assertThat(resolve(directory, "qm set 100 --sshkey id.pub")).startsWith("100 --sshkeys ssh-rsa%20");
         assertThat(resolve(directory, "pct create 100 -ssh-public-keys=id.pub")).endsWith("=ssh-rsa AAAA+b\n");
         assertThatThrownBy(() -> resolve(directory, "qm set 100 --sshkeys id")).hasMessageContaining(".pub file");
         assertThatThrownBy(() -> resolve(directory, "qm set 100 --sshkeys none"))
