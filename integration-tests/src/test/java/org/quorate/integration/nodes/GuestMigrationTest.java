@@ -172,8 +172,18 @@ class GuestMigrationTest {
                             .getInt(512))
                     .as("the count that the guest wrote on n2")
                     .isGreaterThanOrEqualTo(count);
-            run(2, "qm", "destroy 130");
-            assertThat(run(2, "pvesm", "list ceph")).doesNotContain("vm-130");
+
+            var dumps = Files.createDirectory(directory.resolve("dumps"));
+            var archive = find("(vzdump-qemu-130-\\S+\\.qva)", run(2, "vzdump", "130 --dumpdir " + dumps));
+            run(2, "qmrestore", dumps.resolve(archive) + " 131");
+            run(2, "qm", "template 131");
+            run(2, "qm", "clone 131 132");
+            run(2, "qm", "move-disk 132 virtio0 local --format raw --delete 1");
+            assertThat(local(2).resolve("images/132/vm-132-disk-0.raw")).hasSameBinaryContentAs(image);
+            for (int id = 130; id <= 132; id++) {
+                run(2, "qm", "destroy " + id);
+            }
+            assertThat(run(2, "pvesm", "list ceph")).doesNotContain("ceph:");
         } finally {
             Program.ofDistribution().run(words(1, "pvesm", "remove ceph"));
             ceph.waitFor();
