@@ -202,9 +202,9 @@
           <excludes>
             <exclude>${tests.waiting}</exclude>
           </excludes>
-          <!-- Their nodes live for a minute: the second compiler would take more than it gives. -->
+          <!-- Short-lived nodes need less CPU time without C2 and with a larger heap. The reference site keeps the shipped heap size. -->
           <environmentVariables>
-            <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Dquorate.syslog.socket=no-syslog</QUORATE_JAVA_OPTS>
+            <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Xms128m -Xmn64m -Dquorate.syslog.socket=no-syslog</QUORATE_JAVA_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -29,7 +29,7 @@ class GuestMatrixTest {
                                 Hardware.MATRIX.stream()
                                         .filter(row -> row.release() == release)
                                         .toList())
-                        .run();
+                        .run(true);
             } catch (AssertionError | RuntimeException e) {
                 site.printJournals();
                 throw e;

@@ -63,15 +63,21 @@ final class Ordeal {
         }
     }
 
-    /** Fails at the first bad block, and if a VM has exited or rebooted unasked. */
-    void run() {
+    /**
+     * Fails at the first bad block, and if a VM has exited or rebooted unasked.
+     *
+     * @param withCopies whether to include backup and cloning, which cost a further boot
+     */
+    void run(boolean withCopies) {
         forEach(vm -> {
             n1.run("qm start " + vm.id);
             lowerPriority(vm, n1);
             vm.guest.awaitProgress();
             vm.image = vm.guest.imageChecksum();
         });
-        forEach(this::replaceWithACopy);
+        if (withCopies) {
+            forEach(this::replaceWithACopy);
+        }
         killTheSourceOfMigrations();
         migrate();
         subjects.stream().gather(Gatherers.windowFixed(CONCURRENT_RUNS)).forEach(this::killTheSourceOfReplication);

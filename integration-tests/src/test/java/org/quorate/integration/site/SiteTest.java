@@ -205,10 +205,10 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
         n1.await("quorate timeline --type member.released", "the quarantine of n3 has ended");
     }
 
-    /** {@link GuestMatrixTest} does the same with other hardware. */
+    /** {@link GuestMatrixTest} does the same with other hardware, and adds backup and cloning. */
     @Test
     void theWizardsGuestSurvivesMigrationReplicationAndFailoverAndDetectsACorruptBlock() {
-        new Ordeal(site, List.of(Hardware.wizard(Debian.selected()))).run();
+        new Ordeal(site, List.of(Hardware.wizard(Debian.selected()))).run(false);
         assertThat(n2.run("qm config 100"))
                 .contains("cpu: x86-64-v2-AES", "scsihw: virtio-scsi-single", "firewall=1", "media=cdrom")
                 .containsPattern("scsi0: .*iothread=1.*\nscsi1: .*iothread=1");
