@@ -71,8 +71,8 @@ final class Ordeal {
     void run(boolean withCopies) {
         forEach(vm -> {
             n1.run("qm start " + vm.id);
-            lowerPriority(vm, n1);
             vm.guest.awaitProgress();
+            lowerPriority(vm, n1);
             vm.image = vm.guest.imageChecksum();
         });
         if (withCopies) {
@@ -104,7 +104,6 @@ final class Ordeal {
                 qm destroy $template
                 qm set $id --net0 "$nic"
                 qm start $id""".formatted(vm.id, vm.hardware.bus()));
-        lowerPriority(vm, n1);
         vm.found = vm.guest.awaitProgress().found();
         assertThat(vm.found).as("the last write on the copy").isGreaterThanOrEqualTo(written);
         verify(vm, n1);
@@ -252,7 +251,10 @@ final class Ordeal {
         return status;
     }
 
-    /** Five emulated guests would otherwise leave a node too little of two cores to copy their disks as fast as they write. */
+    /**
+     * Five emulated guests would otherwise leave a node too little of two cores to copy their disks as fast as they write. Call it after the
+     * boot, because the BIOS polls for each read, which takes minutes at a low priority on a busy machine.
+     */
     private static void lowerPriority(Subject vm, Node node) {
         node.run("""
                 process=/proc/$(cat /var/lib/quorate/run/qemu/%d/pid)

@@ -43,6 +43,8 @@ class ThinPoolTest {
                     qm create 100 --memory 32 --kvm 0 --virtio0 thin:vm-100-disk-0 --virtio1 thick:0,import-from=/root/image.raw
                     """);
             vm.run("qm template 100; qm clone 100 101 --full 1");
+            // The node deactivates the volumes after the task has ended.
+            vm.await(ACTIVE, "\\A\\s*data\\s*\\z");
             assertThat(vm.run("vgchange --activate ay pve; " + ACTIVE)).doesNotContain("disk");
             vm.run("qm start 101; qm resize 101 virtio0 12M; qm resize 101 virtio1 12M");
             assertCloneIsIntact(vm);
