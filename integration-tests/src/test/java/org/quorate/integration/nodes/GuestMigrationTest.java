@@ -174,8 +174,8 @@ class GuestMigrationTest {
                     .isGreaterThanOrEqualTo(count);
 
             var dumps = Files.createDirectory(directory.resolve("dumps"));
-            var archive = find("(vzdump-qemu-130-\\S+\\.qva)", run(2, "vzdump", "130 --dumpdir " + dumps));
-            run(2, "qmrestore", dumps.resolve(archive) + " 131");
+            var archive = find("(vzdump-qemu-130-\\S+\\.qva)", run(2, "guest", "backup 130 --dumpdir " + dumps));
+            run(2, "qm", "restore " + dumps.resolve(archive) + " 131");
             run(2, "qm", "template 131");
             run(2, "qm", "clone 131 132");
             run(2, "qm", "move-disk 132 virtio0 local --format raw --delete 1");
