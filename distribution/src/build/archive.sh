@@ -1,8 +1,8 @@
 #!/bin/sh
 # Usage: archive.sh DISTRIBUTION CACHE
 #
-# Records the AOT caches in lib, with their checksums. They hold the loaded classes and the method profiles of the client commands, of
-# a node, and of a node with the REST API. Each training node forms an encrypted ring with a peer on loopback addresses, and writes files.
+# Records the AOT caches in lib, with their checksums. They hold the loaded classes of the client commands, of a node, and of
+# a node with the REST API. Each training node forms an encrypted ring with a peer on loopback addresses, and writes files.
 # If the user may create namespaces, it also mounts the cluster file system and serves the IPC sockets.
 #
 # The distribution works without the caches, so a failure is only reported. CACHE keeps the result for the next build with the same
