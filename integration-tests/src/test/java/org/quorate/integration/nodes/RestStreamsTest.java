@@ -299,7 +299,7 @@ class RestStreamsTest {
             expect(403, api, "PUT access/users/boss@pve/token/old", "expire=0");
             expect(403, api, "PUT access/users/boss@pve", "enable=1");
             expect(403, api, "PUT access/domains/pve", "delete=tfa");
-            expect(403, api, "POST storage", "storage=keys&type=dir&path=" + directory.resolve(".ssh"));
+            expect(403, api, "POST storage", "storage=keys&type=dir&content-dirs=snippets=.ssh&path=" + directory);
             expect(403, api, "POST nodes/n2/qemu", "vmid=101&args=-S");
             for (var request : List.of(
                     secrets, "PUT cluster/files/content?path=a", "POST cluster/plugins", "POST cluster/config/token")) {
