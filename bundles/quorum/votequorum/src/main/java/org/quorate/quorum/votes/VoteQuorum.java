@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.quorate.quorum.votes.VoteCount.Verdict;
 import org.quorate.quorum.votes.VoteEffect.ArmWindow;
@@ -66,6 +67,10 @@ public final class VoteQuorum {
     private int trackedVotes;
     private int quorum;
     private int deviceVotes;
+
+    /** The device votes before a reload reduced them. A member that still reports these has not reloaded yet. */
+    private OptionalInt outdatedDeviceVotes = OptionalInt.empty();
+
     private Optional<String> deviceName = Optional.empty();
     private DeviceVote device = DeviceVote.ABSENT;
 
@@ -414,6 +419,9 @@ public final class VoteQuorum {
     }
 
     private void deviceVotes(int sender, int votes) {
+        if (outdatedDeviceVotes.equals(OptionalInt.of(votes))) {
+            return;
+        }
         deviceVotes = !isQuorate() && roster.isQuorate(sender) ? votes : Math.max(deviceVotes, votes);
     }
 
@@ -507,6 +515,10 @@ public final class VoteQuorum {
         var before = rules;
         rules = rules.changedBy(next);
         deviceVotes = rules.deviceVotes();
+        if (deviceVotes != before.deviceVotes()) {
+            outdatedDeviceVotes =
+                    deviceVotes < before.deviceVotes() ? OptionalInt.of(before.deviceVotes()) : OptionalInt.empty();
+        }
         if (rules.waitForAll() != before.waitForAll()) {
             waitingForAll = rules.waitForAll() && !count.quorate();
         }

@@ -117,7 +117,7 @@ final class Transcript {
 
     // ---- configuration
 
-    private static TreeMap<Integer, VoteRules> configuration(String text) throws UnusableRulesException {
+    static TreeMap<Integer, VoteRules> configuration(String text) throws UnusableRulesException {
         var halves = text.split(";", 2);
         var nodes = new TreeMap<Integer, Integer>();
         int last = 0;
