@@ -81,6 +81,43 @@ class AotCacheTest {
         assertThat(node(option)).contains(FROM_JAR);
     }
 
+    @Test
+    void aNodeDoesNotLoadMethodProfiles() throws Exception {
+        assertThat(node("-XX:+PrintFlagsFinal")).contains(FROM_CACHE).containsPattern("AOTReplayTraining += false");
+    }
+
+    /** With the cache's method profiles, the JVM usually crashes within two restarts. */
+    @Test
+    @Tag("extended")
+    void aNodeSurvivesTheUnloadingOfCachedClasses(@TempDir Path home) throws Exception {
+        var log = copy.resolve("node.log");
+        var variable = "QUORATE_HOME=" + home;
+        var node = new Program(Path.of("env"))
+                .start(
+                        log,
+                        variable,
+                        "QUORATE_JAVA_OPTS=-Xlog:class+unload -XX:ErrorFile=" + copy.resolve("crash.log"),
+                        copy.resolve("bin/quorate").toString(),
+                        "node",
+                        "--name",
+                        "n1",
+                        "--rest",
+                        "127.0.0.1:0");
+        try {
+            run(variable, "wait-quorate", "--timeout", "100");
+            run(variable, "pvecm", "create", "unload", "--link0", "127.91.136.77");
+            for (int i = 0; i < 4; i++) {
+                run(variable, "node", "restart", "--yes");
+                run(variable, "wait-quorate", "--timeout", "100");
+                run(variable, "pvesh", "get", "/cluster/resources");
+                new NodeFootprint(home).jcmd("GC.run");
+            }
+            assertThat(Files.readString(log)).contains("unloading class org.quorate.");
+        } finally {
+            node.destroyForcibly().waitFor();
+        }
+    }
+
     private String node(String options) throws Exception {
         return run("QUORATE_JAVA_OPTS=" + LOG_CLASSES + " " + options, "node", "--help");
     }

@@ -38,7 +38,7 @@ record NodeFootprint(Path home) {
                 .toList();
     }
 
-    private String jcmd(String command) throws IOException, InterruptedException {
+    String jcmd(String command) throws IOException, InterruptedException {
         var result = new Program(Path.of(System.getProperty("java.home"), "bin/jcmd"))
                 .run(Files.readString(home.resolve("run/quorate.pid")).strip(), command);
         assertThat(result.exitCode()).as(result.toString()).isZero();
