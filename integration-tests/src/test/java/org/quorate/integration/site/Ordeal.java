@@ -167,7 +167,10 @@ final class Ordeal {
         forEach(vm -> {
             vm.replicated = verify(vm, n2).writes();
             n2.run("pvesr update %d-0 --delete rate".formatted(vm.id));
-            assertThat(replicate(vm, n2)).contains("sending the changes").doesNotContain("comparing");
+            // swtpm writes its state outside QEMU, so that volume has no dirty bitmap.
+            assertThat(replicate(vm, n2))
+                    .contains(vm.hardware.bus() + "0: sending the changes")
+                    .doesNotContainPattern("(?<!tpmstate0): comparing");
         });
     }
 
