@@ -4,17 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 import org.quorate.fence.redfish.RedfishException.Kind;
+import org.quorate.support.TrustedCertificates;
 
 /** Loads trusted CAs. Files are read for each call, so a change needs no restart. */
 final class Authorities {
@@ -30,7 +28,7 @@ final class Authorities {
             throw new RedfishException(place + " is not the absolute path of a file on this node");
         }
         try {
-            return manager(read(Path.of(file)));
+            return TrustedCertificates.only(read(Path.of(file)));
         } catch (IOException e) {
             throw new RedfishException("cannot read " + place + ": " + e);
         } catch (GeneralSecurityException e) {
@@ -41,11 +39,12 @@ final class Authorities {
     /** Trusts the CAs of the Java runtime and those that the program {@code fence_redfish} trusts. */
     static X509ExtendedTrustManager system() throws RedfishException {
         try {
-            var certificates = new ArrayList<Certificate>(List.of(forStore(null).getAcceptedIssuers()));
+            var certificates = new ArrayList<Certificate>(
+                    List.of(TrustedCertificates.ofRuntime().getAcceptedIssuers()));
             if (Files.exists(SYSTEM_BUNDLE)) {
                 certificates.addAll(read(SYSTEM_BUNDLE));
             }
-            return manager(certificates);
+            return TrustedCertificates.only(certificates);
         } catch (IOException | GeneralSecurityException e) {
             throw new RedfishException(
                     Kind.UNSUPPORTED, "cannot load the system's CAs from " + SYSTEM_BUNDLE + ": " + e);
@@ -63,21 +62,5 @@ final class Authorities {
             }
             return certificates;
         }
-    }
-
-    private static X509ExtendedTrustManager manager(Collection<? extends Certificate> certificates)
-            throws IOException, GeneralSecurityException {
-        var store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        for (var certificate : certificates) {
-            store.setCertificateEntry("ca" + store.size(), certificate);
-        }
-        return forStore(store);
-    }
-
-    private static X509ExtendedTrustManager forStore(@Nullable KeyStore store) throws GeneralSecurityException {
-        var factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 }

@@ -11,7 +11,6 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import javax.xml.stream.XMLStreamException;
 import org.osgi.framework.Version;
 import org.quorate.input.Excerpt;
@@ -30,6 +29,7 @@ import org.quorate.plugin.PluginException;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.repository.RepositoryIndex.Resource;
 import org.quorate.plugins.rollout.Artifact;
+import org.quorate.support.TrustedCertificates;
 
 /** A directory or an HTTPS server with plugins. All methods block. */
 public final class Repository {
@@ -169,16 +169,10 @@ public final class Repository {
 
     private static SSLContext trusting(String file) throws PluginException {
         try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
             var pem = new ByteArrayInputStream(LimitedInput.text(Path.of(file)).getBytes(UTF_8));
-            for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                store.setCertificateEntry("ca" + store.size(), certificate);
-            }
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
+            var certificates = CertificateFactory.getInstance("X.509").generateCertificates(pem);
             var context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
+            context.init(null, new TrustManager[] {TrustedCertificates.only(certificates)}, null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
             throw new PluginException(

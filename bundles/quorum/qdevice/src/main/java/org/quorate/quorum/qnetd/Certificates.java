@@ -19,10 +19,11 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
 import org.quorate.node.mode.PassiveMode;
+import org.quorate.support.TrustedCertificates;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -91,15 +92,11 @@ final class Certificates {
     }
 
     private static SSLContext context(byte[] authority, KeyStore own) throws IOException, GeneralSecurityException {
-        var trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("authority", certificate(authority));
-        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
+        var trust = TrustedCertificates.only(List.of(certificate(authority)));
         var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(own, NO_PASSWORD);
         var context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
         return context;
     }
 
