@@ -50,7 +50,7 @@ public final class NodeProxy {
     public static final String ADDRESS_KEY = "rest";
 
     /** Marks a forwarded request, which must not be forwarded again. */
-    private static final String FORWARDED = "Quorate-Passed-On";
+    static final String FORWARDED = "Quorate-Passed-On";
 
     private static final List<String> COPIED_HEADERS =
             List.of(HttpHeaders.AUTHORIZATION, HttpHeaders.COOKIE, "CSRFPreventionToken");

@@ -144,6 +144,7 @@ final class OperationFilter implements ContainerRequestFilter {
         }
         request.setSecurityContext(new Guard.Identified(callers.identify(request)));
         EarlyRefusals.begin(request);
+        Upload.discardIfForwarded(request);
         var node = Request.nodeOf(path).orElseThrow(() -> absence);
         if (!isAbortedByPlugin(request)) {
             var unknown = new Declaration(Map.of(), Optional.empty(), false, true);
@@ -163,6 +164,7 @@ final class OperationFilter implements ContainerRequestFilter {
             throws IOException {
         var declaration = target.route().binding().declaration();
         var caller = declaration.isForWorld() ? new Anonymous() : identify(request, path, target.route());
+        Upload.discardIfForwarded(request);
         if (isAbortedByPlugin(request)) {
             return;
         }

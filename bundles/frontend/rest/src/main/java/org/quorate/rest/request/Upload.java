@@ -67,14 +67,16 @@ final class Upload {
         return file;
     }
 
-    /** Streams the file to another node. The timeout applies only while no data moves. */
+    /**
+     * Streams the file to another node. The timeout applies only while no data moves. The request does not ask for "100 Continue", because the
+     * JDK's client never completes an exchange in which that arrives after more than 5 s.
+     */
     HttpResponse<byte[]> forward(HttpClient client, HttpRequest.Builder copy, Duration timeout)
             throws IOException, InterruptedException {
         var body = new Observed(file());
         progressNanos = System.nanoTime();
         var reply = client.sendAsync(
                 copy.header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_OCTET_STREAM)
-                        .expectContinue(true)
                         .method(request.getMethod(), HttpRequest.BodyPublishers.ofInputStream(() -> body))
                         .build(),
                 HttpResponse.BodyHandlers.ofByteArray());
@@ -97,6 +99,14 @@ final class Upload {
             throw !body.started && e.getCause() instanceof IOException failure ? failure : new IOException(e);
         } finally {
             reply.cancel(true);
+        }
+    }
+
+    /** Arranges that the file of a forwarded upload is discarded after a refusal. The forwarding node could not read the reply otherwise. */
+    static void discardIfForwarded(ContainerRequestContext request) {
+        if (request.getHeaderString(NodeProxy.FORWARDED) != null
+                && MediaType.APPLICATION_OCTET_STREAM.equals(request.getHeaderString(HttpHeaders.CONTENT_TYPE))) {
+            request.setProperty(UNREAD, true);
         }
     }
 
