@@ -2,6 +2,7 @@ package org.quorate.operations;
 
 import com.google.gson.GsonBuilder;
 import com.google.gson.ToNumberPolicy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.quorate.spi.operation.OperationProvider;
 /** Calls providers through their bindings without a node, as the tests of a feature do. */
 public final class DirectCalls {
     final AuditTrail audit = new AuditTrail();
+    private final List<String> warnings = new ArrayList<>();
     private final RouteDispatcher routes;
     private final CommandDispatcher commands;
 
@@ -46,11 +48,21 @@ public final class DirectCalls {
                 .fromJson(ResultJson.STANDARD.tree(result), Object.class);
     }
 
+    /** Returns the warnings of all commands so far. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
     /** Runs a noun, a verb and their arguments as {@code root@pam}. */
     public @Nullable Object command(String... line) throws CommandFailedException, InterruptedException {
-        record AsRoot(Caller caller, boolean isCommand) implements OperationContext {}
+        record AsRoot(Caller caller, boolean isCommand, List<String> warnings) implements OperationContext {
+            @Override
+            public void warn(String message) {
+                warnings.add(message);
+            }
+        }
         return commands.run(
-                new AsRoot(new RootCaller(), true),
+                new AsRoot(new RootCaller(), true, warnings),
                 line[0] + ":" + line[1],
                 List.of(line).subList(2, line.length));
     }

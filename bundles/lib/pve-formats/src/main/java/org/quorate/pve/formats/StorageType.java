@@ -33,7 +33,8 @@ public record StorageType(KeySchema keys, List<String> defaultContent, boolean s
             .optional(INTEGER, "maxfiles")
             .optional(ValueType.integer(-1, Long.MAX_VALUE), "max-protected-backups");
     private static final KeySchema FILES = BACKUPS.optional(PATH, "path")
-            .optional(STRING, "content-dirs", "format", "preallocation")
+            .optional(STRING, "content-dirs", "preallocation")
+            .optional(ValueType.matching("raw|qcow2|vmdk|subvol", "raw, qcow2, vmdk or subvol"), "format")
             .optional(BOOLEAN, "mkdir", "create-base-path", "create-subdirs", "snapshot-as-volume-chain");
     private static final KeySchema DIRECTORY = FILES.required(PATH, "path")
             .optional(

@@ -20,6 +20,9 @@ record DefinitionChange(String id, String type, StorageRules rules, Map<String, 
         if (rules.isShared() && "0".equals(changes.get("shared"))) {
             throw OperationException.invalid("shared", "storage of type " + type + " is always shared");
         }
+        if (type.equals("lvmthin") && !rules.declared() && "1".equals(changes.get("shared"))) {
+            throw OperationException.invalid("shared", "nodes cannot share a thin pool; omit it");
+        }
         rules.explicit().forEach((key, value) -> {
             if (changes.getOrDefault(key, present.getOrDefault(key, "")).isEmpty()) {
                 changes.put(key, value);

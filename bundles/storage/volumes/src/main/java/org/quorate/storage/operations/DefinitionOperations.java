@@ -44,6 +44,7 @@ import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.spi.storage.StorageDriver;
 import org.quorate.storage.driver.SecretFiles;
+import org.quorate.storage.driver.UnsupportedKeys;
 import org.quorate.tree.ClusterTree;
 
 /** Reads and changes the definitions in {@code storage.cfg}. A change neither creates, mounts nor erases anything on a node. */
@@ -212,7 +213,12 @@ public final class DefinitionOperations implements OperationProvider {
             return file.with(type + ":" + id, change.ofSection(Map.of()));
         });
         change.storeSecrets(files, true);
-        warnOfUnknownNodes(change, context);
+        if (!UnsupportedKeys.isBuiltIn(type)
+                && drivers.stream().noneMatch(driver -> type.equals(driver.get(StorageDriver.TYPE)))) {
+            context.warn("warning: this node cannot create volumes on storage of type " + type
+                    + "; install a plugin for it");
+        }
+        warnOfIneffectiveKeys(change, context);
         return new Changed(id, type);
     }
 
@@ -245,7 +251,7 @@ public final class DefinitionOperations implements OperationProvider {
         });
         var change = Objects.requireNonNull(applied.get());
         change.storeSecrets(files, false);
-        warnOfUnknownNodes(change, context);
+        warnOfIneffectiveKeys(change, context);
         return new Changed(id.text(), change.type());
     }
 
@@ -272,8 +278,10 @@ public final class DefinitionOperations implements OperationProvider {
         return new DefinitionChange(storage.id(), storage.type(), rules, parameters.withPassword(values));
     }
 
-    /** An unknown node is not an error, because it may join later. */
-    private void warnOfUnknownNodes(DefinitionChange change, OperationContext context) {
+    /** These are not errors, because Proxmox VE may use the key, and an unknown node may join later. */
+    private void warnOfIneffectiveKeys(DefinitionChange change, OperationContext context) {
+        UnsupportedKeys.describe(change.id(), change.type(), change.values())
+                .forEach(message -> context.warn("warning: " + message));
         var cluster = nodes;
         for (var node : Values.list(change.values().getOrDefault("nodes", ""))) {
             if (cluster != null && cluster.find(node).isEmpty()) {

@@ -30,8 +30,9 @@ final class SystemDirectories {
         }
         for (var directory : directories(after)) {
             if (SYSTEM.matcher(directory).matches()) {
-                throw OperationException.forbidden("only a root-equivalent user may place storage in " + directory
-                        + "; use a directory below /mnt or /srv");
+                throw OperationException.forbidden(
+                        "only a root-equivalent user may mount storage or use content-dirs in " + directory
+                                + "; use a directory below /mnt or /srv");
             }
         }
     }

@@ -31,6 +31,7 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageStatus;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Storages;
+import org.quorate.storage.driver.UnsupportedKeys;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 

@@ -46,7 +46,7 @@ record Transfer(InputStream body, MessageDigest digest, Optional<String> checksu
             }
         }
         if (total == 0) {
-            throw refusal("the file is empty; send it over HTTPS, as with curl -F filename=@FILE");
+            throw refusal("the file is empty; check its size, and upload it with the console or with curl");
         }
         var actual = HexFormat.of().formatHex(digest.digest());
         log.accept("received " + total + " bytes with " + digest.getAlgorithm() + " " + actual);

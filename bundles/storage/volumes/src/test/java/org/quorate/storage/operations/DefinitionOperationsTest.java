@@ -84,6 +84,28 @@ class DefinitionOperationsTest {
     }
 
     @Test
+    void aDefinitionThatCannotWorkIsRefused() {
+        assertThatThrownBy(() -> request("POST /storage", "storage=dd", "type=dir", "path=/srv/d", "format=qcow3"))
+                .hasMessageContaining("raw, qcow2, vmdk or subvol");
+        assertThatThrownBy(() ->
+                        request("POST /storage", "storage=tt", "type=lvmthin", "vgname=a", "thinpool=b", "shared=true"))
+                .hasMessageContaining("cannot share a thin pool");
+        assertThat(files).containsEntry("storage.cfg", FOREIGN);
+    }
+
+    @Test
+    void aKeyOrTypeWithoutEffectCausesAWarning() throws Exception {
+        calls.command("pvesm add dir dump --path /srv/dump --prune-backups keep-all=1".split(" "));
+        assertThat(calls.warnings()).isEmpty();
+        calls.command("pvesm set dump --prune-backups keep-last=3".split(" "));
+        calls.command("pvesm add zfspool tank --pool tank".split(" "));
+        assertThat(calls.warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("'dump': prune-backups is not supported"),
+                        second -> assertThat(second).contains("zfspool; install a plugin"));
+    }
+
+    @Test
     void aStorageOfAnUnknownTypeCanBeChanged() throws InterruptedException {
         var storage = (Map<?, ?>) Objects.requireNonNull(request("GET /storage/far"));
         request("PUT /storage/far", "digest=" + storage.get("digest"), "nodes=n1;n2");
