@@ -83,11 +83,13 @@ final class NewVolumes {
     }
 
     private GuestDisk checkImport(GuestDisk disk) throws GuestException, StorageException, InterruptedException {
-        if (!guest.isVm()
-                || disk.isCdrom()
-                || disk.key().equals("vmstate")
-                || disk.requestedBytes().orElse(-1) != 0) {
-            throw invalid(disk, "import-from needs a disk of a VM, in the form STORAGE:0,import-from=SOURCE");
+        if (!guest.isVm() || disk.isCdrom() || disk.key().equals("vmstate")) {
+            throw invalid(disk, "only the disk of a VM can be imported; omit import-from");
+        }
+        if (disk.requestedBytes().orElse(-1) != 0) {
+            throw invalid(
+                    disk,
+                    "an imported disk has the size of its image; use STORAGE:0,import-from=SOURCE, and resize it later");
         }
         requireStorage(disk, disk.volumeId().orElseThrow().storage());
         var source = new ImportSource(host, guest, ImportSource.of(disk).orElseThrow());
@@ -197,7 +199,9 @@ final class NewVolumes {
             throws GuestException, InterruptedException {
         var wanted = format.filter(_ -> !Disks.isFirmwareState(disk)).orElse(source.format());
         var volume = add(disk, storage, formatOn(storage, wanted), source.bytes(), log);
-        if (format.isPresent() && !volume.format().equals(wanted)) {
+        if (format.isPresent() && !format.get().equals(wanted)) {
+            log.accept(disk.key() + ": keeps the format " + wanted + ", because EFI and TPM state is not converted");
+        } else if (format.isPresent() && !volume.format().equals(wanted)) {
             log.accept(disk.key() + ": storage '" + storage + "' holds only " + volume.format() + " volumes");
         }
         try {
