@@ -85,10 +85,9 @@ class DefinitionOperationsTest {
 
     @Test
     void aDefinitionThatCannotWorkIsRefused() {
-        assertThatThrownBy(() -> request("POST /storage", "storage=dd", "type=dir", "path=/srv/d", "format=qcow3"))
+        assertThatThrownBy(() -> calls.command("pvesm add dir dd --path /srv/d --format qcow3".split(" ")))
                 .hasMessageContaining("raw, qcow2, vmdk or subvol");
-        assertThatThrownBy(() ->
-                        request("POST /storage", "storage=tt", "type=lvmthin", "vgname=a", "thinpool=b", "shared=true"))
+        assertThatThrownBy(() -> calls.command("pvesm add lvmthin tt --vgname a --thinpool b --shared true".split(" ")))
                 .hasMessageContaining("cannot share a thin pool");
         assertThat(files).containsEntry("storage.cfg", FOREIGN);
     }
