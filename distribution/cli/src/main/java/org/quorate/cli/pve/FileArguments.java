@@ -15,6 +15,7 @@ import org.quorate.launcher.StartException;
 /** Resolves the file names in a guest command, because the node has another working directory. */
 public final class FileArguments {
     private static final int MAX_KEY_BYTES = 32 << 10;
+    private static final Pattern PUBLIC_KEY = Pattern.compile("(ssh|ecdsa|sk)-\\S+\\s+AAAA");
     private static final Pattern OPTION = Pattern.compile("(?s)--?([a-z][\\w-]*)(?:=(.*))?");
 
     private FileArguments() {}
@@ -72,7 +73,7 @@ public final class FileArguments {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(MAX_KEY_BYTES + 1);
             var text = new String(bytes, UTF_8).replace("\uFEFF", "").replace("\r\n", "\n");
-            if (bytes.length > MAX_KEY_BYTES || text.isBlank() || text.contains("PRIVATE KEY")) {
+            if (bytes.length > MAX_KEY_BYTES || !PUBLIC_KEY.matcher(text).find() || text.contains("PRIVATE KEY")) {
                 throw StartException.usage(
                         "--" + option + ": " + file + " must hold public keys, in at most 32 KiB; name the .pub file");
             }

@@ -36,6 +36,9 @@ class FileArgumentsTest {
         assertThat(resolve(directory, "qm set 100 --sshkey id.pub")).startsWith("100 --sshkeys ssh-rsa%20");
         assertThat(resolve(directory, "pct create 100 -ssh-public-keys=id.pub")).endsWith("=ssh-rsa AAAA+b\n");
         assertThatThrownBy(() -> resolve(directory, "qm set 100 --sshkeys id")).hasMessageContaining(".pub file");
+        Files.writeString(directory.resolve("hostname"), "n2\n");
+        assertThatThrownBy(() -> resolve(directory, "qm set 100 --sshkeys hostname"))
+                .hasMessageContaining("must hold public keys");
         assertThatThrownBy(() -> resolve(directory, "qm set 100 --sshkeys none"))
                 .hasMessageContaining("cannot read");
     }

@@ -6,7 +6,6 @@ import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.pve.formats.Values;
 
@@ -31,9 +30,6 @@ public record CloudConfig(
     /** Matches the keys that only cloud-init uses. */
     public static final String KEYS =
             "ci(custom|password|type|upgrade|user)|ipconfig[0-9]+|nameserver|searchdomain|sshkeys";
-
-    /** The type and the beginning of a key, which may follow options. */
-    private static final Pattern PUBLIC_KEY = Pattern.compile("(^|\\s)(ssh|ecdsa|sk)-\\S+\\s+AAAA");
 
     /** A NIC that has an {@code ipconfigN}. */
     public record Interface(String name, String mac, List<IpConfig> families) {}
@@ -71,17 +67,10 @@ public record CloudConfig(
         if (decoded.matches("[/~.]\\S*|\\S*\\.pub") || decoded.contains("PRIVATE KEY-----")) {
             throw new InvalidSetting("this is a file name or a private key; give the text of the public keys");
         }
-        var keys = decoded.lines()
+        return decoded.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
-        for (int index = 0; index < keys.size(); index++) {
-            if (!PUBLIC_KEY.matcher(keys.get(index)).find()) {
-                throw new InvalidSetting("key " + (index + 1)
-                        + " is not an OpenSSH public key; give one key per line, as in id_ed25519.pub");
-            }
-        }
-        return keys;
     }
 
     private static List<String> parseNameservers(String text) throws InvalidSetting {

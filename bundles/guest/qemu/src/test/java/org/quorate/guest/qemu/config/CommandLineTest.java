@@ -173,7 +173,6 @@ class CommandLineTest {
             cicustom | user=/etc/shadow                          | STORAGE:snippets/FILE
             sshkeys  | 100%                                      | percent-encoded
             sshkeys  | /root/id.pub                              | file name
-            sshkeys  | ssh-rsa%20AAAAB3%0An2%0A                  | key 2 is not an OpenSSH public key
             ipconfig0| ip=192.0.2.1                              | ADDRESS/PREFIX
             ipconfig0| ip=192.0.2.256/24                         | IPv4 address
             ipconfig0| ip6=::1/129                               | prefix length
