@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node with its REST API, which a client finds by the cluster's own authority, and a machine that joins over it. */
 @Tag("system")
+@Tag("extended")
 class RestApiTest {
     private static final String NETWORK = "127.93.";
 
@@ -217,7 +218,6 @@ class RestApiTest {
 
     /** {@code ReleasedSurfaceTest} and {@code ProceduresTest} join nodes in CI. */
     @Test
-    @Tag("extended")
     @Timeout(240)
     void nodesJoinWithATokenOrAPasswordAndAreRemoved() throws Exception {
         var api = startFirst();

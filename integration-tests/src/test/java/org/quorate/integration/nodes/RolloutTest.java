@@ -21,6 +21,7 @@ import org.quorate.plugin.Plugins;
 
 /** The {@code plugin} commands on real nodes. */
 @Tag("system")
+@Tag("extended")
 class RolloutTest {
     private static final String AGENT = "com.example.agent";
     private static final String KNET = "org.quorate.transport.knet";
@@ -68,7 +69,6 @@ class RolloutTest {
     }
 
     @Test
-    @Tag("extended")
     void aStandaloneNodeInstallsRollsBackAndRefuses() throws Exception {
         try (var node = LocalNode.start(directory, "alone")) {
             Await.until("the service runs", () -> !node.shell("plugin:list").contains("not running"));
@@ -88,7 +88,6 @@ class RolloutTest {
     }
 
     @Test
-    @Tag("extended")
     void theLargestJarIsTransferredUnderLoadAndALostCoordinatorIsUndone() throws Exception {
         var large = agent("1.0.0", "none");
         var padding = new byte[(int) Plugins.MAX_JAR_BYTES - 64 * 1024];

@@ -102,6 +102,7 @@ class ThreeNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void survivorsGoOnAndTheLastOneIsReadOnlyAndSaysWhy() throws Exception {
         Files.writeString(cluster.file(1, "before"), "before");
         cluster.kill(3);

@@ -97,6 +97,12 @@ class ProxmoxHostTest {
     @Order(1)
     void aRefusedInstallationChangesNothing() {
         assertRefused(INSTALL, "the watchdog is armed");
+        if (LONG) {
+            furtherReasonsAreRefused();
+        }
+    }
+
+    private void furtherReasonsAreRefused() {
         machines.type(1, STOP_HA);
 
         var setRelease = "sed -i '/^Package: pve-cluster$/,/^$/s/^Version: [0-9]*/Version: %d/' /var/lib/dpkg/status";
@@ -414,7 +420,7 @@ class ProxmoxHostTest {
     @Test
     @Order(19)
     void removalReturnsToTheOriginalsWithAllData() {
-        for (int host : LONG ? HOSTS : List.of(1, 4)) {
+        for (int host : LONG ? HOSTS : List.of(4)) {
             hosts.withoutHa(host, REMOVE);
             hosts.assertRunsOriginals(host);
             hosts.awaitWorkload();

@@ -66,19 +66,19 @@ final class Ordeal {
     /**
      * Fails at the first bad block, and if a VM has exited or rebooted unasked.
      *
-     * @param withCopies whether to include backup and cloning, which cost a further boot
+     * @param complete whether to include backup, cloning and an interrupted migration, which cost a further boot and a restart of a node
      */
-    void run(boolean withCopies) {
+    void run(boolean complete) {
         forEach(vm -> {
             n1.run("qm start " + vm.id);
             vm.guest.awaitProgress();
             lowerPriority(vm, n1);
             vm.image = vm.guest.imageChecksum();
         });
-        if (withCopies) {
+        if (complete) {
             forEach(this::replaceWithACopy);
+            killTheSourceOfMigrations();
         }
-        killTheSourceOfMigrations();
         migrate();
         subjects.stream().gather(Gatherers.windowFixed(CONCURRENT_RUNS)).forEach(this::killTheSourceOfReplication);
         replicateChanges();

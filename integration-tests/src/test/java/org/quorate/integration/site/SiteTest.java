@@ -205,7 +205,7 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
         n1.await("quorate timeline --type member.released", "the quarantine of n3 has ended");
     }
 
-    /** {@link GuestMatrixTest} does the same with other hardware, and adds backup and cloning. */
+    /** {@link GuestMatrixTest} does the same with other hardware, and adds backup, cloning and an interrupted migration. */
     @Test
     void theWizardsGuestSurvivesMigrationReplicationAndFailoverAndDetectsACorruptBlock() {
         new Ordeal(site, List.of(Hardware.wizard(Debian.selected()))).run(false);

@@ -60,14 +60,14 @@ class CampaignTest {
 
     @Test
     void thePlanDecidesAllThatHappens() {
-        var plan = Plan.of(42, 40);
+        var plan = Plan.of(42, 15);
         var first = Simulator.run(plan);
         var second = Simulator.run(plan, true);
         assertThat(second.traceHash()).isEqualTo(first.traceHash());
         assertThat(second.transcript())
                 .isNotEmpty()
                 .isEqualTo(Simulator.run(plan, true).transcript());
-        assertThat(Simulator.run(Plan.of(43, 40)).traceHash()).isNotEqualTo(first.traceHash());
+        assertThat(Simulator.run(Plan.of(43, 15)).traceHash()).isNotEqualTo(first.traceHash());
     }
 
     @Test

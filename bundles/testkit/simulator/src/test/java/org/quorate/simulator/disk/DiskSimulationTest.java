@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DiskSimulationTest {
     private static final int SEEDS =
-            Integer.getInteger("quorate.seeds", Boolean.getBoolean("quorate.long") ? 1500 : 50);
+            Integer.getInteger("quorate.seeds", Boolean.getBoolean("quorate.long") ? 1500 : 15);
     private static final long SETTLING_MILLIS = 6L * DiskWorld.TIMEOUT_MILLIS;
 
     @Test

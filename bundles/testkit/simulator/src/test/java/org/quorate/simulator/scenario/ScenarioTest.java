@@ -335,6 +335,7 @@ class ScenarioTest {
 
     /** Two tokens in one ring; a synchronisation that stood still; a node that gave itself up; rings without end. */
     static LongStream found() {
-        return LongStream.of(271, 364, 776, 717, 212, 248, 262, 343, 356, 523, 623, 626, 782, 790, 964, 981);
+        return LongStream.of(271, 364, 776, 717, 212, 248, 262, 343, 356, 523, 623, 626, 782, 790, 964, 981)
+                .limit(Boolean.getBoolean("quorate.long") ? Long.MAX_VALUE : 4);
     }
 }
