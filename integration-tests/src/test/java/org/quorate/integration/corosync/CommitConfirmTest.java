@@ -15,6 +15,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Three nodes move to another network on trial. */
 @Tag("system")
+@Tag("extended")
 class CommitConfirmTest {
     @TempDir
     Path folder;
@@ -113,7 +114,6 @@ class CommitConfirmTest {
     }
 
     @Test
-    @Tag("extended")
     void aRestartRevertsAndAMinorityCatchesUp() throws Exception {
         try (var cluster = start()) {
             var first = cluster.node(1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a plugin with defaults and a password through its life in a cluster. */
 @Tag("system")
+@Tag("extended")
 class PluginSettingsTest {
     private static final String PLUGIN = "com.example.array";
     private static final String SECRET = "Zq7 \"first\" $1\nZq7 second";
@@ -55,7 +56,6 @@ class PluginSettingsTest {
     }
 
     @Test
-    @Tag("extended")
     void settingsFollowAPluginThroughUpgradeRollbackAndRemoval() throws Exception {
         installWithSettings();
         changeSeveralKeys();
@@ -67,7 +67,6 @@ class PluginSettingsTest {
     }
 
     @Test
-    @Tag("extended")
     void configuratorDefaultsAndACfgFileAreMergedToo() throws Exception {
         succeeds(1, "plugin:install " + withConfiguratorDefault("1.0.0", 81));
         awaitLast(1, "localhost:81[]");

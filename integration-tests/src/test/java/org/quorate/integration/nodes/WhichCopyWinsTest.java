@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes meet with different copies: after a stalled store, after fencing, and as a newcomer. */
 @Tag("system")
+@Tag("extended")
 class WhichCopyWinsTest {
     private static final int NETWORK = 142;
 
@@ -134,7 +135,6 @@ class WhichCopyWinsTest {
     }
 
     @Test
-    @Tag("extended")
     void aFencedNodeLosesAlthoughItWroteMore() throws Exception {
         var ann = "user:ann@pve:1:0::::::\n";
         var bob = "user:bob@pve:1:0::::::\n";
