@@ -26,7 +26,7 @@ import org.quorate.spi.ha.ResourceRuntime;
 /** Correct plugins pass 300 seeds with {@code -Pextended}, and each planted bug is found and reproduced. */
 @Tag("slow")
 class PluginSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 300 : 1;
+    private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 300 : 3;
 
     enum Bug {
         NONE,
