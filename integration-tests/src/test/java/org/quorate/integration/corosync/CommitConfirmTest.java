@@ -15,7 +15,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Three nodes move to another network on trial. */
 @Tag("system")
-@Tag("extended")
 class CommitConfirmTest {
     @TempDir
     Path folder;
@@ -114,6 +113,7 @@ class CommitConfirmTest {
     }
 
     @Test
+    @Tag("extended")
     void aRestartRevertsAndAMinorityCatchesUp() throws Exception {
         try (var cluster = start()) {
             var first = cluster.node(1);

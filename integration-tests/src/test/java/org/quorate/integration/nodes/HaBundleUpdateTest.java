@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Updates the bundles that a failover needs while the master waits to fence a node. */
 @Tag("system")
-@Tag("extended")
 class HaBundleUpdateTest {
     @TempDir
     static Path folder;

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transports and group members from plugins, in one ring that never forms again. */
 @Tag("system")
-@Tag("extended")
 class RingPluginsTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final String PLUGIN = "com.example.ring";
