@@ -42,7 +42,6 @@ class SpinModelTest {
         "WITHOUT_FENCING, fenced_copy_loses",
         "WITHOUT_ORIGIN, newcomer_loses"
     })
-    @Tag("extended")
     void eachPartIsNeeded(String definition, String assertion) throws Exception {
         assertThat(verify(definition, "-O0")).contains("assertion violated " + assertion);
     }

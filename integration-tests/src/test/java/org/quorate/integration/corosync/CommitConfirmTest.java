@@ -113,7 +113,6 @@ class CommitConfirmTest {
     }
 
     @Test
-    @Tag("extended")
     void aRestartRevertsAndAMinorityCatchesUp() throws Exception {
         try (var cluster = start()) {
             var first = cluster.node(1);

@@ -16,7 +16,6 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void whenItsDaemonDiesANodeIsReadOnlyUntilTheDaemonIsBack() throws Exception {
         var node = cluster().node(2);
         assertThat(node.shell("tree:mkdir /before").exitCode()).isZero();
@@ -47,7 +46,6 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeThatIsStartedBeforeItsDaemonWaitsForIt() throws Exception {
         cluster().kill(3);
         var node = cluster().node(3);
@@ -61,7 +59,6 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void aLibraryThatIsMissingIsNamedAndLookedForAgain() throws Exception {
         var library = Pattern.compile("=> (/\\S*libvotequorum\\.so\\.8)")
                 .matcher(Command.of("ldconfig", "-p").output());
@@ -84,7 +81,6 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeThatDiesWithoutItsDaemonIsAProcessThatIsDown() throws Exception {
         try (var tour = cluster().tour("process")) {
             var gone = tour.of(cluster().node(3)).self();
@@ -97,7 +93,6 @@ class DaemonEngineTest extends EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeThatStopsInOrderLeavesItsGroups() throws Exception {
         try (var tour = cluster().tour("goodbye")) {
             var gone = tour.of(cluster().node(3)).self();

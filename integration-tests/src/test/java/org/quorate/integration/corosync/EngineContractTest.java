@@ -65,7 +65,6 @@ abstract class EngineContractTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1200, 5000, (1 << 20) - 1024})
-    @Tag("extended")
     void messagesOfOtherSizesComeInOneOrder(int size) throws Exception {
         messagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(size);
     }
@@ -80,7 +79,6 @@ abstract class EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void whoLeavesAndJoinsAgainIsSeenByAllForTheSameReasons() throws Exception {
         try (var tour = cluster.tour("members")) {
             var client = tour.of(cluster.node(3));
@@ -115,7 +113,6 @@ abstract class EngineContractTest {
     }
 
     @Test
-    @Tag("extended")
     void partsSeeEachOtherGoAndComeBack() throws Exception {
         try (var tour = cluster.tour("parts")) {
             var alone = tour.of(cluster.node(1));
@@ -154,7 +151,6 @@ abstract class EngineContractTest {
     // ---- the quorum
 
     @Test
-    @Tag("extended")
     void aMajorityIsQuorateAndWhatIsExpectedCanBeChanged() throws Exception {
         cluster.kill(3);
         cluster.awaitRing(2);

@@ -20,7 +20,6 @@ import org.quorate.integration.nodes.Await;
  * {@code -Pextended}: 210 situations instead of a few.
  */
 @Tag("system")
-@Tag("extended")
 class GeneratedQuorumTest {
     private static final int NODES = 4;
     private static final int OURS = 2;

@@ -18,7 +18,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Three nodes whose addresses are host names, which their machines resolve by a hosts file of their own. */
 @Tag("system")
-@Tag("extended")
 class HostNamesTest {
     private static final int COUNT = 3;
     private static final int KEY_BYTES = 256;

@@ -38,7 +38,6 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint05WhatNobodyMayHaveSentIsCountedAndChangesNothing() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             cluster.whole();
@@ -56,7 +55,6 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint06DataBeginsWithOneWrapsOverZeroAndItsNumberIsAnnounced() throws IOException {
         try (var cluster = cluster(ONE_BY_ONE, 1)) {
             cluster.whole();
@@ -89,7 +87,6 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint07And08LargeFramesInPiecesOfAnySizeComeTogetherOnBothSides() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             var small = cluster.real(0);
@@ -112,7 +109,6 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint09AProcessThatIsRestartedIsTakenInAgainThoughItsLinksSeemedUpAllTheTime() throws IOException {
         try (var cluster = cluster(KNET + patient(), 1)) {
             cluster.whole();
@@ -140,7 +136,6 @@ class KnetConformanceTest extends KnetCheckpoints {
 
     @ParameterizedTest
     @ValueSource(strings = {"active", "rr"})
-    @Tag("extended")
     void checkpoint10WithTwoLinksInUseAtOnceNothingComesTwice(String mode) throws IOException {
         try (var cluster = cluster(ONE_BY_ONE + "\n  link_mode: " + mode, 2)) {
             cluster.whole();
@@ -176,7 +171,6 @@ class KnetConformanceTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint15WithTheHighCompressionOfLz4() throws IOException {
         checkpoint15WhatIsCompressedIsReadOnBothSides("lz4hc", 9);
     }
@@ -203,7 +197,6 @@ class KnetConformanceTest extends KnetCheckpoints {
 
     @ParameterizedTest
     @CsvSource({"zlib,6", "lz4,0"})
-    @Tag("extended")
     void checkpoint15WithTheOtherModels(String model, int level) throws IOException {
         checkpoint15WhatIsCompressedIsReadOnBothSides(model, level);
     }

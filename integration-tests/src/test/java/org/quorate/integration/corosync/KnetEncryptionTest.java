@@ -48,14 +48,12 @@ class KnetEncryptionTest extends KnetCheckpoints {
         "aes256,sha512,openssl,4096",
         "aes192,md5,nss,4096"
     })
-    @Tag("extended")
     void checkpoint11WithTheOtherCiphersAndHashes(String cipher, String hash, String model, int keyBytes)
             throws IOException {
         checkpoint11MessagesOfAllSizesComeInOneOrderWhateverTheEncryption(cipher, hash, model, keyBytes);
     }
 
     @Test
-    @Tag("extended")
     void checkpoint11ClearSpoiledAndForeignPacketsAreRefused() throws Exception {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();
@@ -104,7 +102,6 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint16ALinkIsAddedThenTheOldOneRemovedThenTheKeyChangedByACorosyncNode() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();
@@ -136,7 +133,6 @@ class KnetEncryptionTest extends KnetCheckpoints {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint16EncryptionBeginsAndEndsAndANodeComesAndGoesWhileMessagesFlow() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
             cluster.configure(cluster.configuration().withNodes(2).withToken(PATIENT_TOKEN_MILLIS));
@@ -174,7 +170,6 @@ class KnetEncryptionTest extends KnetCheckpoints {
 
     /** It has the key and the addresses of the members, and does not know what they answer. */
     @Test
-    @Tag("extended")
     void aCorosyncNodeThatWasRemovedWhileItWasOffIsNamedAndNotHarmed() throws Exception {
         try (var cluster = cluster(ENCRYPTED, 1)) {
             cluster.whole();

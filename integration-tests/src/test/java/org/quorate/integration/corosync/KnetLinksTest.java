@@ -10,7 +10,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Links that fail, and those of all kinds. */
 @Tag("system")
-@Tag("extended")
 class KnetLinksTest extends KnetCheckpoints {
     private static final String QUICK = "\n    knet_ping_interval: 200\n    knet_ping_timeout: 800";
 

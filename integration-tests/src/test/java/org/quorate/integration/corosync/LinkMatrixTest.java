@@ -14,7 +14,6 @@ import org.quorate.integration.nodes.Await;
 
 /** What each node tells of its links, as any of them shows it. */
 @Tag("system")
-@Tag("extended")
 class LinkMatrixTest {
     private static final int NODES = 3;
 

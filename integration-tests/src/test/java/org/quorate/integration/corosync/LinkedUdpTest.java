@@ -36,7 +36,6 @@ class LinkedUdpTest {
     }
 
     @Test
-    @Tag("extended")
     void soDoesOneOverUnicast() throws IOException {
         losesALink("udpu");
     }

@@ -16,7 +16,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Adds n4 while n3 is cut off. When n3 returns, it exchanges no packet with n4, and the others need n4 for their quorum. */
 @Tag("system")
-@Tag("extended")
 class MissedAdditionTest {
     @TempDir
     Path folder;

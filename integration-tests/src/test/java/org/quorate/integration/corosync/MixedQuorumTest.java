@@ -29,7 +29,6 @@ class MixedQuorumTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint19WithTwoNodeAndTheHigherId() throws Exception {
         bothWaitForAllAndThenEitherMayLoseTheOther(2);
     }
@@ -60,7 +59,6 @@ class MixedQuorumTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    @Tag("extended")
     void checkpoint19OfAnEvenSplitTheLowestNodeStaysQuorateWithATieBreaker(int position) throws Exception {
         try (var cluster = cluster(position, "auto_tie_breaker: 1")) {
             for (var victim : List.of(cluster.real(0), cluster.ours())) {

@@ -72,7 +72,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint02ANodeAloneFormsARingOfItsOwnAndKeepsItsNumber() throws Exception {
         cluster.real().forEach(CorosyncNode::kill);
         cluster.ours().stop();
@@ -86,7 +85,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint03TwoNodesAreOneRingWhicheverIsFirst() throws Exception {
         for (var real : cluster.real()) {
             cluster.nodes().forEach(Node::kill);
@@ -104,7 +102,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint04AnIdleRingRotatesOnceInEachHoldTimeAndNobodyGathers() throws Exception {
         var real = cluster.real(0);
         awaitRest();
@@ -127,7 +124,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint05ANodeThatIsRestartedAgainAndAgainIsNeverLeftOut() throws Exception {
         long before = sequence();
         for (int i = 0; i < (LONG ? 20 : 3); i++) {
@@ -142,7 +138,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint06AMessageWakesAnIdleRing() throws Exception {
         try (var tour = tour("wake")) {
             for (var sender : tour.all()) {
@@ -192,7 +187,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint07AProcessOfTheQuorateNodeLeavesAndJoinsAgain() throws Exception {
         try (var tour = tour("ours")) {
             var client = tour.of(cluster.ours());
@@ -239,13 +233,11 @@ abstract class MixedRingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1199, 1219, 1220, 1400, 5000, (1 << 20) - 1024})
-    @Tag("extended")
     void checkpoint08WithOtherSizes(int size) throws Exception {
         checkpoint08MessagesOfAllSizesComeInOneOrderFromThreeSendersAtOnce(size);
     }
 
     @Test
-    @Tag("extended")
     void checkpoint09AFloodLosesNothingAndAsksForNothingTwice() throws Exception {
         long rings = cluster.ours().counter("operational_entered");
         try (var tour = tour("flood")) {
@@ -295,13 +287,11 @@ abstract class MixedRingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
-    @Tag("extended")
     void checkpoint10WithOtherLossRates(int percent) throws Exception {
         checkpoint10NothingDivergesWhenPacketsAreLostOnTheirWayToEachNode(percent);
     }
 
     @Test
-    @Tag("extended")
     void checkpoint11ANodeThatDiesAtIdleIsMissed() throws Exception {
         for (var victim : List.of(cluster.ours(), cluster.real(0))) {
             cluster.whole();
@@ -337,7 +327,6 @@ abstract class MixedRingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 110, 1000})
-    @Tag("extended")
     void checkpoint14ANodeThatWasPausedComesBack(int percentOfToken) throws Exception {
         for (var victim : List.of(cluster.ours(), cluster.real(0))) {
             cluster.whole();
@@ -401,7 +390,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint16ANodeThatStopsInOrderIsMissedAtOnce() throws Exception {
         int from = cluster.real(0).log().length();
         cluster.ours().stop();
@@ -473,7 +461,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint20ACorosyncNodeThatShutsDownIsMissedAtOnce() throws Exception {
         int from = cluster.ours().log().length();
         assertThat(cluster.real(0).ask("corosync-cfgtool", "-H").exitCode()).isZero();
@@ -485,7 +472,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint20ANodeWithAnOldConfigurationStopsItself() throws Exception {
         cluster.nodes().forEach(Node::kill);
         var old = cluster.configuration();
@@ -508,7 +494,6 @@ abstract class MixedRingTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint21GarbageFromTheAddressOfAMemberChangesNothing() throws Exception {
         long gathers = gathers();
         long garbage = cluster.ours().counter("rx_msg_dropped_garbage");

@@ -16,7 +16,6 @@ import org.quorate.integration.nodes.Program;
 
 /** What is wrong with a network is found and named, by machines that are no cluster yet. */
 @Tag("system")
-@Tag("extended")
 class NetcheckDefectsTest {
     /** Of the next network: what belongs to one goes a moment after its namespaces. */
     private static final AtomicInteger NUMBER = new AtomicInteger(60);

@@ -4,7 +4,6 @@ import org.junit.jupiter.api.Tag;
 import org.quorate.integration.corosync.EngineCluster.Engine;
 
 /** All nodes have rings of their own. {@code BothEnginesTest} runs the same cases with one such node. */
-@Tag("extended")
 @Tag("system")
 class OwnRingEngineTest extends EngineContractTest {
     OwnRingEngineTest() {

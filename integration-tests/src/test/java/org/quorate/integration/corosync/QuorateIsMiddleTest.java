@@ -3,7 +3,6 @@ package org.quorate.integration.corosync;
 import org.junit.jupiter.api.Tag;
 
 /** The Quorate node has id 2 of three. */
-@Tag("extended")
 @Tag("system")
 class QuorateIsMiddleTest extends MixedRingTest {
     QuorateIsMiddleTest() {

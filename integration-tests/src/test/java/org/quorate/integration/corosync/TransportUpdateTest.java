@@ -16,7 +16,6 @@ import org.quorate.integration.nodes.NewerBundle;
 
 /** The bundle of the transport is updated in place, node by node, while all nodes send. */
 @Tag("system")
-@Tag("extended")
 class TransportUpdateTest {
     private static final String BUNDLE = "org.quorate.transport.knet";
     private static final int NODES = 3;

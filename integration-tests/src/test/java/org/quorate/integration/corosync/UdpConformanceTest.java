@@ -61,7 +61,6 @@ class UdpConformanceTest {
         "'mcastaddr: 239.1.2.3\n mcastport: 7000\n ttl: 4', 239.1.2.3, 7000",
         "'broadcast: yes', 255.255.255.255, 5405"
     })
-    @Tag("extended")
     void checkpoint18AnotherGroupAnotherPortOrAllOfTheNetwork(String lines, String group, int port) throws IOException {
         try (var cluster = new MixedCluster(folder, 2, OURS)) {
             var section = "\n  interface {\n    linknumber: 0\n    " + lines + "\n  }";
@@ -83,7 +82,6 @@ class UdpConformanceTest {
     }
 
     @Test
-    @Tag("extended")
     void checkpoint18IPv6() throws IOException {
         assumeTrue(Network.hasIpv6(), "needs IPv6");
         try (var cluster = new MixedCluster(folder, 2, OURS)) {

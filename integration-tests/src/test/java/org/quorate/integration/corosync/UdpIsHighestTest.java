@@ -3,7 +3,6 @@ package org.quorate.integration.corosync;
 import org.junit.jupiter.api.Tag;
 
 /** Over multicast, all that is tested over unicast; the Quorate node has the highest id. */
-@Tag("extended")
 @Tag("system")
 class UdpIsHighestTest extends MixedRingTest {
     UdpIsHighestTest() {

@@ -88,7 +88,6 @@ class AotCacheTest {
 
     /** With the cache's method profiles, the JVM usually crashes within two restarts. */
     @Test
-    @Tag("extended")
     void aNodeSurvivesTheUnloadingOfCachedClasses(@TempDir Path home) throws Exception {
         var log = copy.resolve("node.log");
         var variable = "QUORATE_HOME=" + home;

@@ -132,7 +132,6 @@ class ApiLoadTest {
     }
 
     @Test
-    @Tag("extended")
     void eachGetsAnAnswerAndTheRingGoesOn() throws Exception {
         Requires.programs("curl");
         var words = new ArrayList<String>();

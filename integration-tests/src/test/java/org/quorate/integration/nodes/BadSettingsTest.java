@@ -135,7 +135,6 @@ class BadSettingsTest {
     }
 
     @Test
-    @Tag("extended")
     void nodesThatRunChangeNothingAndSayWhy() throws Exception {
         Requires.mount();
         try (var cluster = TestCluster.start(folder, configuration(1), key(KEY_BYTES))) {

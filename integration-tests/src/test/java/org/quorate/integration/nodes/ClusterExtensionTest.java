@@ -78,7 +78,6 @@ class ClusterExtensionTest {
         final ClusterExtension cluster = ClusterExtension.ofNodes(3).withPlugin(directory.resolve("pinger.jar"));
 
         @Test
-        @Tag("extended")
         void aKilledNodeLeavesAndReturnsWithItsPlugin() throws Exception {
             cluster.node(3).kill();
             cluster.awaitQuorum();
@@ -91,7 +90,6 @@ class ClusterExtensionTest {
     }
 
     @Nested
-    @Tag("extended")
     class TwoNodes {
         @RegisterExtension
         final ClusterExtension cluster = ClusterExtension.ofNodes(2).withRest().withTransport("knet");

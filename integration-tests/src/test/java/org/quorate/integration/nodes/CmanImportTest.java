@@ -84,7 +84,7 @@ class CmanImportTest {
 
     /** {@code ConversionTest} and {@code AttemptTest} cover the conversion and {@code action=off} without nodes. */
     @Test
-    @Tag("extended")
+    @Tag("system")
     void theImportedClusterFencesAFailedNode() throws Exception {
         var agents = Files.createDirectory(directory.resolve("agents"));
         Files.writeString(agents.resolve("metadata.xml"), metadata());

@@ -18,7 +18,6 @@ import org.quorate.integration.corosync.Command;
 /** The REST API of a demo, found by what the demo says. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
-@Tag("extended")
 class DemoApiTest {
     private static final int REQUESTS = Boolean.getBoolean("quorate.long") ? 100_000 : 600;
 

@@ -11,7 +11,6 @@ import org.quorate.plugin.kit.Await;
 
 /** Runs {@code quorate demo --guests} with the real QEMU, and continues with the commands of the guide. */
 @Tag("system")
-@Tag("extended")
 class DemoGuestsTest {
     private static final Program QUORATE = Program.ofDistribution();
 

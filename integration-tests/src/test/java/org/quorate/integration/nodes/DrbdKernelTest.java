@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * DRBD, LVM and softdog of Debian's kernel, in two virtual machines. The nodes run on the host, because they are too slow under emulation.
  * They call the machines' programs through wrappers, and read a copy of the machines' {@code /proc} and {@code /sys}.
  */
-@Tag("extended")
+@Tag("system")
+@Tag("soak")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DrbdKernelTest {
     private static final DrbdMachines DRBD = new DrbdMachines();

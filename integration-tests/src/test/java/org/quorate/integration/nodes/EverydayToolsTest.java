@@ -113,7 +113,6 @@ class EverydayToolsTest {
     }
 
     @Test
-    @Tag("extended")
     void aRepositoryOfGitWorksAsLongAsItsPacksAreSmall() throws Exception {
         Requires.programs("git");
         node.sh("mkdir git && cd git && git init -q && git config user.name n && git config user.email n@example.org"

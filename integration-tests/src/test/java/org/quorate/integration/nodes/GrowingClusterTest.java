@@ -16,7 +16,6 @@ import org.quorate.integration.corosync.Command;
 
 /** A cluster grows from one node, with an encrypted network, and shrinks again; it is quorate all the time. */
 @Tag("system")
-@Tag("extended")
 class GrowingClusterTest {
     private static final int NETWORK = 92;
     private static final Pattern PORT = Pattern.compile("port: '([0-9]+)'\n");

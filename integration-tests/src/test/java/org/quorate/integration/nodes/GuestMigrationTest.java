@@ -240,7 +240,6 @@ class GuestMigrationTest {
     }
 
     @Test
-    @Tag("extended")
     void guestSurvivesTheKillOfEitherNode() throws Exception {
         create(102, "local", local(1));
         run(1, "qm", "start 102");
@@ -318,7 +317,6 @@ class GuestMigrationTest {
 
     /** Both figures come from QEMU's own time stamps, and both sides run the same command line, in turns. */
     @Test
-    @Tag("extended")
     void printsTheDowntimeAlongsideThatOfBareQemu() throws Exception {
         var disk = create(100, "common", directory.resolve("common"));
         run(1, "qm", "start 100");

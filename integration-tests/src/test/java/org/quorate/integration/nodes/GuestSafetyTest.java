@@ -86,7 +86,6 @@ class GuestSafetyTest {
     }
 
     @Test
-    @Tag("extended")
     void haRecoversFromTheNewestCopyAndTheFailbackKeepsTheLostWrites() throws Exception {
         run(1, "qm create 100 --memory 32 --kvm 0 --scsi0 local:0.03");
         run(1, "ha-manager add vm:100 --state stopped");

@@ -112,7 +112,6 @@ class HighAvailabilityTest {
 
     @Test
     @Order(2)
-    @Tag("extended")
     void aMistakeInTheNameOfAnAgentCanBeMended() throws Exception {
         cluster.shell(1, "ha:add ocf:e agent=test:Fiel");
         awaitStatus("ocf:e +error +- .* is missing or not executable");
@@ -246,7 +245,6 @@ class HighAvailabilityTest {
 
     @Test
     @Order(10)
-    @Tag("extended")
     void aNodeWhoseDiskStaysFrozenIsFenced() throws Exception {
         long pid = cluster.pid(1);
         try {
@@ -319,7 +317,6 @@ class HighAvailabilityTest {
 
     @Test
     @Order(13)
-    @Tag("extended")
     void theServicesOfANodeThatDoesNotReturnFromARebootAreRecoveredWithoutADevice() throws Exception {
         var devices = Files.readString(cluster.file(1, "ha/fence.cfg"));
         Files.delete(cluster.file(1, "ha/fence.cfg"));

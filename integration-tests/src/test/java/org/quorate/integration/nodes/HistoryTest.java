@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does with what the tree was. */
 @Tag("system")
-@Tag("extended")
 class HistoryTest {
     private static final Pattern VERSION = Pattern.compile("(?m)^(\\d+) +\\S+ \\S+ +\\d+ +changed");
 

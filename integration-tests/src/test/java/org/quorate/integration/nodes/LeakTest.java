@@ -89,7 +89,6 @@ class LeakTest {
     }
 
     @Test
-    @Tag("extended")
     void aPluginWithBlockedCallbacksLosesItsLockAndWatchWhenItStops() throws Exception {
         var before = measure();
         var jar = TestPlugin.of("com.example.forgetful", "1.0.0", Forgetful.class)
@@ -108,7 +107,6 @@ class LeakTest {
 
     /** Uses a node of its own, because the whiteboard delays the release of other bundles. */
     @Test
-    @Tag("extended")
     void updatesOfTheRestApiAndOfARestPluginLeaveNoClassLoader(@TempDir Path directory) throws Exception {
         var deploy = Files.createDirectories(directory.resolve("home/deploy"));
         TestPlugin.of("com.example.leaks", "1.0.0", LeakProbe.class).write(deploy.resolve("probe.jar"));
@@ -146,7 +144,6 @@ class LeakTest {
     }
 
     @Test
-    @Tag("extended")
     void aHundredUpdatesOfEachBundleLeaveNoClassLoaderThreadOrHeap() throws Exception {
         for (var bundle : swappable()) {
             var update = "leak:replace " + bundle + "; ";

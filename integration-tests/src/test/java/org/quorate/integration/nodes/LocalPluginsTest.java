@@ -90,7 +90,6 @@ class LocalPluginsTest {
     }
 
     @Test
-    @Tag("extended")
     void faultyPluginsBlockNeitherOthersNorARestartNorTheShutdown() throws Exception {
         Files.writeString(
                 home.resolve("etc/quorate.json"),

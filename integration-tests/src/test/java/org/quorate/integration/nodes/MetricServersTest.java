@@ -151,7 +151,6 @@ class MetricServersTest {
 
     /** The first minute must end. */
     @Test
-    @Tag("extended")
     void theHistoryHasTheMeasurements() {
         Await.within(
                 Duration.ofMinutes(3),

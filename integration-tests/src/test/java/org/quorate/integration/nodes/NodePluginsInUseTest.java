@@ -61,7 +61,6 @@ class NodePluginsInUseTest {
     }
 
     @Test
-    @Tag("extended")
     void compressionStoreAndWatchdogAreKept() throws Exception {
         Files.writeString(Files.createDirectories(directory.resolve("home/etc")).resolve("quorate.json"), """
                 {"org.quorate.plugins.local": {"start.timeout.seconds": 5}, "org.quorate.ha": {"watchdog": "acme:mock"}}
@@ -84,7 +83,6 @@ class NodePluginsInUseTest {
     }
 
     @Test
-    @Tag("extended")
     void aProductWithTheTransportIsUpgradedAndRestoredAsAWhole() throws Exception {
         var journal = directory.resolve("journal");
         Files.copy(

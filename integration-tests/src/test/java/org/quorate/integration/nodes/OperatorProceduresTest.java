@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code ProceduresTest} is the short case.
  */
 @Tag("system")
-@Tag("extended")
 class OperatorProceduresTest {
     private static final int NETWORK = 95;
 

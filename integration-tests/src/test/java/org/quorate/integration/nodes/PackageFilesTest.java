@@ -105,7 +105,6 @@ class PackageFilesTest {
     }
 
     @Test
-    @Tag("extended")
     void aNodeRunsOnAProcessorWithoutAvx() throws Exception {
         var quorate = program().resolve("bin/quorate").toString();
         var home = directory.resolve("old-processor").toString();

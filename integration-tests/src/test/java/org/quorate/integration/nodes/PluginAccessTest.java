@@ -170,7 +170,6 @@ class PluginAccessTest {
     }
 
     @Test
-    @Tag("extended")
     void nothingIsServedWhileBundlesRestart() throws Exception {
         var restarts = new FutureTask<>(() -> {
             for (var bundle : List.of("org.quorate.access", "org.quorate.rest", "org.apache.felix.http.jetty12")) {

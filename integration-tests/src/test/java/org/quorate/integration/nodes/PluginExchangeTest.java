@@ -185,7 +185,6 @@ class PluginExchangeTest {
      * {@code TransportUpdateTest} is the short case.
      */
     @Test
-    @Tag("extended")
     void aNewerVersionOfTheTransportTakesOverUnderLoadAndTheRingDoesNotNotice() throws Exception {
         var over = new AtomicBoolean();
         var written = new AtomicInteger();

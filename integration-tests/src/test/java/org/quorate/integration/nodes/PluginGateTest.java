@@ -80,7 +80,6 @@ class PluginGateTest {
     }
 
     @Test
-    @Tag("extended")
     void aSingletonThatThrowsAfterAChangeOfLeaderIsReported() throws Exception {
         var journal = directory.resolve("handover");
         var healthy = singleton("5", journal).write(cluster.home(1).resolve("deploy/leader.jar"));
@@ -101,7 +100,6 @@ class PluginGateTest {
     }
 
     @ParameterizedTest
-    @Tag("extended")
     @CsvSource(delimiter = '|', textBlock = """
             storage.StorageDriver quorate.storage.type acme | storage.cfg      | acme: san  | storage san
             ha.ResourceRuntime ha.type acme                 | ha/resources.cfg | acme: web  | resource acme:web
@@ -118,7 +116,6 @@ class PluginGateTest {
     }
 
     @Test
-    @Tag("extended")
     void aReplacementMustKeepTheGuestRuntime() throws Exception {
         succeed("tree:mkdir nodes/offline; tree:mkdir nodes/offline/lxc");
         put("nodes/offline/lxc/100.conf", "memory: 16\n");

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes a plugin with defaults and a password through its life in a cluster. */
 @Tag("system")
-@Tag("extended")
 class PluginSettingsTest {
     private static final String PLUGIN = "com.example.array";
     private static final String SECRET = "Zq7 \"first\" $1\nZq7 second";

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node with its REST API, which a client finds by the cluster's own authority, and a machine that joins over it. */
 @Tag("system")
-@Tag("extended")
 class RestApiTest {
     private static final String NETWORK = "127.93.";
 

@@ -33,7 +33,6 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("extended")
     void fromTheFirstRelease() throws Exception {
         upgradeFrom(release("0.1.0"));
     }

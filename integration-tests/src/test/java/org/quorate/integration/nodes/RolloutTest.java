@@ -21,7 +21,6 @@ import org.quorate.plugin.Plugins;
 
 /** The {@code plugin} commands on real nodes. */
 @Tag("system")
-@Tag("extended")
 class RolloutTest {
     private static final String AGENT = "com.example.agent";
     private static final String KNET = "org.quorate.transport.knet";

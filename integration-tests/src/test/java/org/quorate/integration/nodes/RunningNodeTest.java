@@ -28,7 +28,6 @@ class RunningNodeTest {
     Path folder;
 
     @Test
-    @Tag("extended")
     void garbageOfAMemberIsCountedAndNothingElseHappens() throws Exception {
         try (var node = start()) {
             var ring = node.shell("node:state").output();
@@ -114,7 +113,6 @@ class RunningNodeTest {
     }
 
     @Test
-    @Tag("extended")
     void aTransportThatNobodyHasIsNamedWithThoseThatThereAre() throws Exception {
         try (var node = start()) {
             var ring = "org.quorate.group";

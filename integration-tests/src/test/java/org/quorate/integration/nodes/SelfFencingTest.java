@@ -113,7 +113,6 @@ class SelfFencingTest {
     /** The others cannot be told that it ends, and may start what runs there. */
     @Test
     @Order(4)
-    @Tag("extended")
     void whoEndsWithoutQuorumStopsItsServicesFirst() throws Exception {
         int node = services.runsOn("a").getFirst();
         awaitFood(node);

@@ -63,7 +63,6 @@ class SingletonTest {
     }
 
     @Test
-    @Tag("extended")
     void aLeaderThatStopsHandsOverWithoutWaitingForItsLease() throws Exception {
         try (var cluster = TestCluster.start(directory)) {
             for (int node = 1; node <= 3; node++) {

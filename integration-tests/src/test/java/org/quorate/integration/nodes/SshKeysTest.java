@@ -12,7 +12,6 @@ import org.quorate.integration.corosync.Command;
 
 /** Servers and clients of OpenSSH on two machines know each other by files of the tree. */
 @Tag("system")
-@Tag("extended")
 class SshKeysTest {
     private static final int NETWORK = 97;
 

@@ -39,7 +39,6 @@ class StorePluginTest {
     }
 
     @Test
-    @Tag("extended")
     void anErrorInTheConstructor() throws Exception {
         survives("open", "the creation of its TreeStore");
     }

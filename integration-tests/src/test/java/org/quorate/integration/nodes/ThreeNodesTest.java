@@ -78,7 +78,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void whoMakesAChangeReadsAllThatWasAcknowledgedAnywhereBeforeIt() throws Exception {
         Files.createDirectories(cluster.file(1, "priv/lock"));
         for (int i = 0; i < 300; i++) {
@@ -102,7 +101,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void survivorsGoOnAndTheLastOneIsReadOnlyAndSaysWhy() throws Exception {
         Files.writeString(cluster.file(1, "before"), "before");
         cluster.kill(3);
@@ -133,7 +131,6 @@ class ThreeNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void writesWithForcedQuorumSurviveAMajorityThatBootsFirst() throws Exception {
         Files.writeString(cluster.file(1, "changed"), "before");
         cluster.end(2);
@@ -177,7 +174,6 @@ class ThreeNodesTest {
      * {@code VotesAndTreesTest} is the short case.
      */
     @Test
-    @Tag("extended")
     void aNodeWithAnOldCopyOfItsDatabaseDoesNotVoteBeforeItHasTheTreeOfTheOthers() throws Exception {
         Files.writeString(cluster.file(2, "before"), "before");
         cluster.kill(2);

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes meet with different copies: after a stalled store, after fencing, and as a newcomer. */
 @Tag("system")
-@Tag("extended")
 class WhichCopyWinsTest {
     private static final int NETWORK = 142;
 

@@ -48,7 +48,6 @@ class DebianPackagesTest {
     }
 
     @Test
-    @Tag("extended")
     void lintianFindsNoErrorInTheCompletePackages() throws IOException {
         Requires.programs("lintian");
         Command.of(

@@ -64,7 +64,6 @@ class ProceduresTest {
     }
 
     @Test
-    @Tag("extended")
     void withRedundantRingsFromTheStart() {
         install();
         createWithOnlyRingOne();
@@ -74,7 +73,6 @@ class ProceduresTest {
     }
 
     @Test
-    @Tag("extended")
     void withHostNames() {
         install();
         createOnSeparateNetwork();

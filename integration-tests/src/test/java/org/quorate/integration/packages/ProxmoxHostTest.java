@@ -185,7 +185,6 @@ class ProxmoxHostTest {
 
     @Test
     @Order(6)
-    @Tag("extended")
     void restartsKeepTheLocksOnABusyHost() {
         machines.type(2, "systemd-run --unit busy sh -c 'for i in 1 2 3 4; do sha256sum /dev/zero & done; wait'");
         hosts.keepingLocks(2, "systemctl restart pve-cluster");
@@ -238,7 +237,6 @@ class ProxmoxHostTest {
 
     @Test
     @Order(9)
-    @Tag("extended")
     void aSickNodeIsQuarantined() {
         machines.type(3, STOP_HA);
         hosts.limitPacketSize(3, "300");
@@ -431,7 +429,6 @@ class ProxmoxHostTest {
 
     @Test
     @Order(20)
-    @Tag("extended")
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
         hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
         hosts.assertRunsQuorate(4);

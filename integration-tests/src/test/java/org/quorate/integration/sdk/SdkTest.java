@@ -115,7 +115,6 @@ class SdkTest {
 
     /** Depends on the simulator, to show that the repository has all that it needs. */
     @Test
-    @Tag("extended")
     void aRebuiltSdkReplacesTheCopyInTheLocalRepository(@TempDir Path rebuilt) throws Exception {
         var original = DISTRIBUTION.resolve("sdk/repository");
         var copy = rebuilt.resolve("sdk/repository");

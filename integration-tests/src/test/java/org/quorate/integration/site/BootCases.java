@@ -3,7 +3,6 @@ package org.quorate.integration.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order of guests and storage at boot and shutdown, storage that is missing or hangs, and the priorities of workloads. */
@@ -41,7 +40,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void guestsShutDownBeforeTheirStorageEvenIfTheNodeWasStopped() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -57,7 +55,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void workloadsOutliveARestartAndAnUpgradeAndHaveOrdinaryPriorities() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -90,7 +87,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void anEvacuatedGuestReturnsAfterTheStorageServicesAndOneStartedByHandIsShutDown() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -113,7 +109,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void anHaGuestMovesToANodeThatHasItsStorage() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -130,7 +125,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void aFileSystemThatHangsBlocksOnlyItsOwnGuests() {
         try (var host = new StorageHost(site())) {
             var node = host.node();
@@ -152,7 +146,6 @@ interface BootCases {
     }
 
     @Test
-    @Tag("extended")
     default void haAndTheNodesRestartContinueWhileAFileSystemHangs() {
         try (var host = new StorageHost(site())) {
             var node = host.node();

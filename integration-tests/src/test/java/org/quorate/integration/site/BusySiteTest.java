@@ -14,7 +14,6 @@ import org.quorate.integration.packages.Containers.Job;
 
 /** Saturates all processors of this machine for ten minutes, or for as long as the property {@code quorate.busy.seconds} says. */
 @Tag("system")
-@Tag("extended")
 class BusySiteTest implements ProtectionCases {
     private static final int SECONDS = Integer.getInteger("quorate.busy.seconds", 600);
     private static final int ROUND_SECONDS = 30;

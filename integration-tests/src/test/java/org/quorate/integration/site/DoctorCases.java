@@ -3,7 +3,6 @@ package org.quorate.integration.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.integration.site.Network.LINK1;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code quorate doctor} reports about the site's networks. */
@@ -38,7 +37,6 @@ interface DoctorCases {
     }
 
     @Test
-    @Tag("extended")
     default void doctorReportsACongestedLinkUntilItRecovers() {
         var n1 = site().node(1);
         var n2 = site().node(2);
@@ -57,7 +55,6 @@ interface DoctorCases {
     }
 
     @Test
-    @Tag("extended")
     default void doctorReportsAHostNameOnLoopback() {
         var n1 = site().node(1);
         try {

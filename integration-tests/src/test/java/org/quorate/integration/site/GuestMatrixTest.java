@@ -9,7 +9,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Takes the rows of {@link Hardware#MATRIX} through an {@link Ordeal}, on one site for each release. */
 @Tag("system")
-@Tag("extended")
+@Tag("soak")
 class GuestMatrixTest {
     @Test
     void withQemu7(@TempDir Path directory) throws IOException {

@@ -11,7 +11,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Checks the node's protection from guests with Debian's kernel, which has all controllers of cgroup v2. */
 @Tag("system")
-@Tag("extended")
+@Tag("soak")
 class ProtectionKernelTest {
     @Test
     void aStartingNodeOutweighsBusyGuests(@TempDir Path directory) throws IOException {

@@ -16,7 +16,6 @@ import org.quorate.integration.nodes.Await;
 
 /** Prints the figures for a sick node; see {@code docs/benchmark.md}. It asserts no times. */
 @Tag("system")
-@Tag("extended")
 class SickNodeBenchmarkTest {
     private static final long WARM_UP_MILLIS = 20_000;
     private static final long BASELINE_MILLIS = 5_000;

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Makes n3 sick, and checks that n1 keeps writing and that the services of n1 and n2 keep running. */
 @Tag("system")
-@Tag("extended")
 class SickNodeTest {
     @AutoClose
     @SuppressWarnings("NullAway.Init")

@@ -90,7 +90,6 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
 
     /** The outdated node knows no address at which a member still listens. */
     @Test
-    @Tag("extended")
     void aNodeFollowsAClusterThatHasMovedToOtherNetworksBehindItsFirewall() {
         n1.run("""
                 mkdir -p /etc/pve/firewall
@@ -137,7 +136,6 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
     }
 
     @Test
-    @Tag("extended")
     void aSickNodeHasEachSymptomUntilItIsHealed() {
         var faults = n3.faults();
         faults.dropAbove(300, MANAGEMENT);

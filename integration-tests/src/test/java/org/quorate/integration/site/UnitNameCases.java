@@ -2,7 +2,6 @@ package org.quorate.integration.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the units of corosync and Proxmox VE affect only their own part of the node. */
@@ -49,7 +48,6 @@ interface UnitNameCases {
     }
 
     @Test
-    @Tag("extended")
     default void aUnitThatIsStillStartingCanBeStopped() {
         var n2 = site().node(2);
         try {

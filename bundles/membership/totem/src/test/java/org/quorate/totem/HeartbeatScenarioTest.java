@@ -149,7 +149,6 @@ class HeartbeatScenarioTest {
         endure(count, 20);
     }
 
-    @Tag("extended")
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void lossAndShortPausesExcludeNoMemberInAHundredHours(int count) {

@@ -282,7 +282,6 @@ class LossScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"0.01, 1, 0.5", "0.05, 1, 0.2", "0.05, 3, 0.2"})
-    @Tag("extended")
     void throughputIsKeptWithOneSenderOrMoreLoss(double loss, int senders, double share) {
         throughputIsKept(loss, senders, share);
     }

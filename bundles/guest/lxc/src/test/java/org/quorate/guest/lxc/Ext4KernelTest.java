@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.support.Programs;
 
 /** Grows mounted file systems. Boots Debian's kernel, because a build machine may withhold {@code CAP_SYS_RESOURCE}. */
-@Tag("extended")
+@Tag("system")
+@Tag("soak")
 class Ext4KernelTest {
     private static final String JOB = """
             set -e

@@ -205,7 +205,6 @@ class LxcRuntimeTest {
     }
 
     @Test
-    @Tag("extended")
     void aVolumeWithMultipleMountProtectionGrows() throws Exception {
         image("rootfs", "");
         growAndRename();

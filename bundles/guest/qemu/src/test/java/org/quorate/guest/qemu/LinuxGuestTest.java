@@ -25,7 +25,7 @@ import org.quorate.storage.Volume;
 
 /** Boots Debian's kernel and udev, with this machine's QEMU or that of Debian 13, and asks the guest what it sees. */
 @Tag("system")
-@Tag("extended")
+@Tag("soak")
 class LinuxGuestTest {
     private static final Path SCRIPTS = Path.of("../../../integration-tests/src/test/containers");
     private static final String BY_ID = "scsi-0QEMU_QEMU_HARDDISK_drive-scsi0";

@@ -159,7 +159,6 @@ class LiveMigrationTest {
     }
 
     @Test
-    @Tag("extended")
     void aGuestThatOutrunsTheTransferIsThrottledAndArrives() throws Exception {
         start("ide0", BusyGuest.MORE_MEMORY, "ide0: test:d\nvga: none\nmigrate_speed: 0.15");
         assumeFalse(

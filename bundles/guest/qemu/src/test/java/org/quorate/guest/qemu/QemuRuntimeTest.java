@@ -245,7 +245,6 @@ class QemuRuntimeTest {
     }
 
     /** {@link #startsUefiWithAnInitializedDisk} does not wait for the firmware. */
-    @Tag("extended")
     @ParameterizedTest
     @CsvSource({"pc,qcow2,0", "q35,raw,1"})
     void uefiReachesItsBootManager(String machine, String format, String keys) throws Exception {

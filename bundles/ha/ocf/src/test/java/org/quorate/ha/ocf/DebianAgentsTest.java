@@ -88,7 +88,6 @@ class DebianAgentsTest {
 
     /** Agents in other languages than the shell's may lack their libraries. */
     @Test
-    @Tag("extended")
     void everyShellAgentHasUsableMetadata() throws Exception {
         var cache = new MetadataCache();
         try (var programs = Files.list(ROOT.resolve("resource.d/heartbeat"))) {

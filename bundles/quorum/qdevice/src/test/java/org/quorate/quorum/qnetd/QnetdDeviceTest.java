@@ -456,7 +456,6 @@ class QnetdDeviceTest {
     }
 
     @Test
-    @Tag("extended")
     void anotherClusterIsRefused() throws Exception {
         certify("other");
         arbitrate("req");
@@ -467,7 +466,6 @@ class QnetdDeviceTest {
     }
 
     @Test
-    @Tag("extended")
     void usesTheDatabaseOfCorosyncQdeviceAlsoAfterANewSetup() throws Exception {
         var node = new Node(1, "on");
         for (int ring : List.of(4, 8)) {

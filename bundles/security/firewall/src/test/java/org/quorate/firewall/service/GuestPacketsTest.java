@@ -19,7 +19,8 @@ import org.quorate.firewall.rules.Compiler;
 import org.quorate.firewall.rules.Sites;
 
 /** Sends real packets through the rules of guests. Boots Debian's kernel, because that of a build machine may lack bridge connection tracking. */
-@Tag("extended")
+@Tag("system")
+@Tag("soak")
 class GuestPacketsTest {
     private static final Path KERNEL = Path.of("src/test/kernel");
 

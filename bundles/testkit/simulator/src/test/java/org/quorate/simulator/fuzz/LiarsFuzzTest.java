@@ -34,7 +34,6 @@ class LiarsFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {3, 4, 5, 6, 7, 8})
-    @Tag("extended")
     void withOtherSeeds(long seed) {
         whatLiarsSayStopsNobodyFillsNoMemoryAndIsOverWhenTheyAre(seed);
     }

@@ -26,7 +26,6 @@ class StrangersFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {2, 3, 4})
-    @Tag("extended")
     void withOtherSeeds(long seed) {
         whatStrangersSayChangesNothing(seed);
     }

@@ -41,7 +41,6 @@ class SplitInHalvesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4})
-    @Tag("extended")
     void aHalfOfTwoNodesWaitsToo(int nodes) {
         aHalfThatRegainsTheVoteOfTheDeviceWaitsForTheOtherHalf(nodes);
     }

@@ -24,7 +24,6 @@ class MutantTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"HALF_OF_THE_VOTES_IS_QUORUM", "MESSAGES_ARE_SENT_TWICE", "THE_OLDER_TREE_WINS"})
-    @Tag("extended")
     void theOtherDefectsAreFound(Mutant mutant) throws Exception {
         eachPlantedDefectIsFoundWithinAThousandSeeds(mutant);
     }

@@ -74,7 +74,6 @@ class PluginSimulationTest {
             THROWS_ERROR    | threw java.lang.NoClassDefFoundError
             RETURNS_NULL    | returned null
             """)
-    @Tag("extended")
     void otherBugsInAnAgentAreFound(Bug bug, String message) throws InterruptedException {
         aBugInAnAgentIsFoundAndReproduced(bug, message);
     }
@@ -96,7 +95,6 @@ class PluginSimulationTest {
             DOES_NOT_VERIFY       | (machine FAILS_SILENTLY) returned Stopped[]
             PARTIAL_MEANS_STOPPED | returned Stopped[], but the resource is PARTIAL
             """)
-    @Tag("extended")
     void rareBugsInARuntimeAreFound(Bug bug, String message) throws InterruptedException {
         aBugInARuntimeIsFoundAndReproduced(bug, message);
     }

@@ -72,7 +72,6 @@ class ScaleTest {
 
     @ParameterizedTest
     @EnumSource(names = "LOW_BANDWIDTH")
-    @Tag("extended")
     void membersThatProbeInTurnsFindASlowNode(FaultClass fault) {
         membersThatProbeInTurnsFindASickNode(fault);
     }
@@ -102,7 +101,6 @@ class ScaleTest {
     /** At the pace of a small ring, the joins or the roll call alone would be 20 frames per second to each of the 31 others. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("extended")
     void aFailureDoesNotFloodALargeRing(boolean heartbeats) {
         var scale = Scale.of(32, heartbeats);
         System.out.println(scale);
