@@ -36,7 +36,7 @@
     <!-- With false the resolver writes -runbundles into the bndrun files. -->
     <resolve.failOnChanges>true</resolve.failOnChanges>
     <!-- The release in cnf/baseline with which the API of each bundle is compared. -->
-    <baseline.version>0.2.0</baseline.version>
+    <baseline.version>0.3.0</baseline.version>
     <!-- A bundle that is newer than that release sets this to "none". -->
     <baseline.phase>verify</baseline.phase>
     <!-- Whether the SDK in the distribution includes Javadoc. -->

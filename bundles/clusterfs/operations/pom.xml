@@ -11,10 +11,6 @@
   <artifactId>org.quorate.clusterfs.operations</artifactId>
   <name>Quorate :: file operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

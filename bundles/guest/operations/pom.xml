@@ -11,10 +11,6 @@
   <artifactId>org.quorate.guest.operations</artifactId>
   <name>Quorate :: guest operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -11,10 +11,6 @@
   <artifactId>org.quorate.support</artifactId>
   <name>Quorate :: shared base</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -11,10 +11,6 @@
   <artifactId>org.quorate.timeseries.servers</artifactId>
   <name>Quorate :: metric servers</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -11,10 +11,6 @@
   <artifactId>org.quorate.cluster.operations</artifactId>
   <name>Quorate :: cluster operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

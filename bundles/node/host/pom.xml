@@ -11,10 +11,6 @@
   <artifactId>org.quorate.host</artifactId>
   <name>Quorate :: host settings</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.osgi</groupId>

@@ -11,10 +11,6 @@
   <artifactId>org.quorate.operations</artifactId>
   <name>Quorate :: operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

@@ -12,6 +12,7 @@
   <name>Quorate :: notifications</name>
 
   <properties>
+    <!-- A product has no Java API, so it is in no baseline. ReleasedSurfaceTest compares its commands and routes. -->
     <baseline.phase>none</baseline.phase>
     <mail.version>2.1.5</mail.version>
     <angus.version>2.0.5</angus.version>

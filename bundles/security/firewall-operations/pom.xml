@@ -11,10 +11,6 @@
   <artifactId>org.quorate.firewall.operations</artifactId>
   <name>Quorate :: firewall operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>

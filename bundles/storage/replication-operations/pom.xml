@@ -11,10 +11,6 @@
   <artifactId>org.quorate.storage.replication.operations</artifactId>
   <name>Quorate :: replication operations</name>
 
-  <properties>
-    <baseline.phase>none</baseline.phase>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
