@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.quorate.integration.corosync.Command;
 
 /** An unpacked archive of {@code cnf/release/write-home}, and the current build's node on its home. */
@@ -22,7 +21,7 @@ final class ReleasedHome implements AutoCloseable {
     final Path directory;
 
     final Path home;
-    private @Nullable Process node;
+    private final List<Process> nodes = new ArrayList<>();
 
     ReleasedHome(String release, Path directory) throws IOException {
         this.directory = directory;
@@ -51,13 +50,28 @@ final class ReleasedHome implements AutoCloseable {
 
     /** Starts the node, and returns when it accepts writes. */
     void start() throws IOException {
-        var arguments = new ArrayList<>(
-                List.of("-C", directory.toString(), PROGRAM.path().toString(), "node"));
-        arguments.addAll(List.of("--home", home.toString(), "--name", "n1"));
-        arguments.addAll(List.of("--rest", ADDRESS + ":0", "--ssh", ADDRESS + ":0"));
-        node = new Program(Path.of("env")).start(directory.resolve("output"), arguments.toArray(String[]::new));
+        launch("output", "--home", home.toString(), "--name", "n1", "--rest", ADDRESS + ":0", "--ssh", ADDRESS + ":0");
         Await.until(
                 "the node accepts a write", () -> shell("tree:put upgraded yes").isEmpty());
+    }
+
+    /** Starts n2 with the configuration of n1 and no data, as after a new installation. Returns at once. */
+    void startSecondNode() throws IOException {
+        var second = directory.resolve("n2");
+        var etc = Files.createDirectories(second.resolve("etc"));
+        for (var file : List.of("corosync.conf", "authkey")) {
+            Files.copy(home.resolve("etc").resolve(file), etc.resolve(file));
+        }
+        var settings = Files.readString(home.resolve("etc/quorate.json"));
+        Files.writeString(etc.resolve("quorate.json"), settings.replace(home.toString(), second.toString()));
+        launch("output-n2", "--home", second.toString(), "--name", "n2");
+    }
+
+    private void launch(String output, String... options) throws IOException {
+        var arguments = new ArrayList<>(
+                List.of("-C", directory.toString(), PROGRAM.path().toString(), "node"));
+        arguments.addAll(List.of(options));
+        nodes.add(new Program(Path.of("env")).start(directory.resolve(output), arguments.toArray(String[]::new)));
     }
 
     /** Runs a command in the node's shell, and returns its output and errors. */
@@ -105,15 +119,16 @@ final class ReleasedHome implements AutoCloseable {
                 .getLong();
     }
 
-    /** Stops the node, and the VMs that outlive it. */
+    /** Stops the nodes, and the VMs that outlive them. */
     @Override
     public void close() throws IOException {
-        var process = node;
-        if (process != null) {
-            process.destroy();
-            process.onExit().join();
-        }
-        var machines = home.resolve("run/qemu");
+        nodes.forEach(Process::destroy);
+        nodes.forEach(node -> node.onExit().join());
+        stopMachines(home.resolve("run/qemu"));
+        stopMachines(directory.resolve("n2/run/qemu"));
+    }
+
+    private static void stopMachines(Path machines) throws IOException {
         if (Files.isDirectory(machines)) {
             try (var files = Files.find(machines, 2, (file, _) -> file.endsWith("pid"))) {
                 for (var file : files.toList()) {

@@ -71,7 +71,7 @@ abstract class ReleasedHomeChecks {
                 .toList();
     }
 
-    private static List<String> versions(String history) {
+    static List<String> versions(String history) {
         return matches("(?m)^\\d+", history);
     }
 

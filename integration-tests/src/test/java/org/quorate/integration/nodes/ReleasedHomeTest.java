@@ -1,19 +1,17 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.integration.nodes.ReleasedHome.PROGRAM;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Instant;
-import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.integration.corosync.Command;
+import org.quorate.clusterfs.merge.LineageCodec;
+import org.quorate.clusterfs.merge.Provenance;
 
 /**
  * Starts the current build on the home that each release wrote. {@code cnf/release/write-home} describes the content. The home of 0.1.0
@@ -29,165 +27,109 @@ class ReleasedHomeTest {
     }
 
     @Nested
-    class Release020 extends ReleasedHomeChecks {
-        private static final String REPLICA = "storage/var/lib/vz/images/101/vm-101-disk-0.raw";
-        private static final Path RELEASED_NAMES =
-                Path.of("../bundles/frontend/shell/src/main/resources/org/quorate/shell/names/released.txt");
-
-        /** The position of the time of the last update in a file of RRD4J. All rows are relative to that time. */
-        private static final int LAST_UPDATE = 56;
-
-        private String fenceHistory = "";
-
+    class Release020 extends ReleasedClusterHomeChecks {
         Release020() {
             super("0.2.0");
         }
+    }
 
-        /** Unpacking gives the replica a new creation time. The measurements move to the last hour, because the API shows only recent ones. */
+    @Nested
+    class Release030 extends ReleasedClusterHomeChecks {
+        private static final String ARCHIVES = "local:backup/\\S+\\.qva";
+
+        Release030() {
+            super("0.3.0");
+        }
+
+        /** Unpacking also gives the replica a new inode and change time, as if another program had written to it. */
         @Override
         void beforeStart() throws IOException {
-            var created = Files.readAttributes(released.home.resolve(REPLICA), BasicFileAttributes.class)
-                    .creationTime();
-            released.replace("state/replication/guests/101", "@CREATED@", created.toString());
-            try (var archive = new RandomAccessFile(
-                    released.home.resolve("state/rrd/node/n1.rrd").toFile(), "rw")) {
-                archive.seek(LAST_UPDATE);
-                archive.writeLong((Instant.now().getEpochSecond() / 60 - 5) * 60);
-            }
+            super.beforeStart();
+            var stamp = new TreeMap<>(Files.readAttributes(released.home.resolve(REPLICA), "unix:ino,ctime,size"));
+            released.replace("state/replication/guests/101", "@STAMP@", stamp.toString());
         }
 
-        @Override
-        void afterStart() throws IOException, InterruptedException {
-            Await.match("n2", () -> shell("fence:history"));
-            fenceHistory = shell("fence:history");
-            shell("fence:ack n2");
+        /**
+         * A node that had lost the lineage would fork at its current version, and know no earlier ring. Runs late, because n2 joins and
+         * thereby ends the branch.
+         */
+        @Test
+        @Order(Integer.MAX_VALUE - 1)
+        void theBranchContinuesUntilAMajorityHasStoredIt() throws Exception {
+            var before = provenance(released.expectedFile("tree-lineage"));
+            long change =
+                    Long.parseLong(versions(shell("tree:history unconfirmed")).getFirst());
+            assertThat(before.fork()).isPositive().isLessThan(change);
+            assertThat(before.ringEnds()).isNotEmpty();
+            var file = released.home.resolve("state/tree-lineage");
+            assertThat(provenance(file)).isEqualTo(before);
+
+            released.startSecondNode();
+            Await.until(
+                    "a majority has stored the branch", () -> provenance(file).fork() == 0);
+            assertThat(provenance(file).ringEnds())
+                    .startsWith(before.ringEnds().toArray(Long[]::new))
+                    .hasSizeGreaterThan(before.ringEnds().size());
+            assertThat(shell("tree:cat unconfirmed")).isEqualTo("written without n2\n");
+        }
+
+        private static Provenance provenance(Path file) throws Exception {
+            return LineageCodec.decode(Files.readAllBytes(file)).provenance();
+        }
+
+        /** The replica is state 2. The disks that n2 keeps become state 3, which the recovery abandons. */
+        @Test
+        void theRecoveryContinuesTheLineageOfTheReplica() throws Exception {
+            var before = released.expected("files/replication/101");
+            assertThat(before.lines()).contains("owner: n2", "last: 2", "history: 1-");
+            awaitRunning(101);
+            assertThat(shell("tree:cat replication/101").lines())
+                    .contains(matches("(?m)^id: .+", before).getFirst(), "owner: n1", "history: 1-2,4-");
         }
 
         @Test
-        void theQuorumDiskGivesItsVote() throws Exception {
-            assertThat(shell("pvecm:status"))
-                    .containsPattern("Nodes: +1")
-                    .containsPattern("Expected votes: +3")
-                    .containsPattern("Total votes: +2");
+        void theProductReceivesItsSecretWhichStaysMasked() throws Exception {
+            var secret = released.expected("product-secret");
+            Await.match("vault +n1 +1.0.0 +active", () -> shell("plugin:list"));
+            assertThat(shell("vault:credentials")).isEqualTo("vendor:" + secret + "@san\n");
+            assertThat(shell("plugin:settings show com.example.vault"))
+                    .contains("user = vendor  (product)", "host = san  (cluster)", "phrase = ********  (cluster)")
+                    .doesNotContain(secret);
+            assertThat(shell("scr:info com.example.vault"))
+                    .contains("phrase<String> = ********")
+                    .doesNotContain(secret);
+        }
+
+        /** Without its record, each VM would get the other layout. Only {@code proxmox} has PCI bridges that no device uses. */
+        @Test
+        void eachVmKeepsItsLayout() throws Exception {
+            awaitRunning(101);
+            awaitRunning(102);
+            assertThat(commandLine(101)).contains("virtio-blk").doesNotContain("pci-bridge");
+            assertThat(commandLine(102)).contains("virtio-blk", "pci-bridge");
         }
 
         @Test
-        void theEarlierFencingIsKnown() {
-            assertThat(fenceHistory).containsPattern("(?m)^n2 +off ");
-        }
-
-        @Test
-        void theMergeConflictIsStillOpen() throws Exception {
-            assertThat(shell("tree:conflicts")).contains("winner");
-        }
-
-        @Test
-        void secondFactorsApply() throws Exception {
-            Requires.programs("oathtool");
-            // The replay protection would refuse every code on a machine whose clock is behind that of the archive.
-            var factors =
-                    released.expected("files/priv/tfa.cfg").replaceFirst("\"last-count\":\\d+", "\"last-count\":1");
-            shell("tree:put priv/tfa.cfg '" + factors + "'");
-            var keys = released.expected("recovery-keys").lines().toList();
-            try (var api = released.api()) {
-                var login = "username=tom@pve&password=tom-password";
-                assertThat(api.call("POST", "access/ticket", login).body()).contains("NeedTFA");
-                assertThat(api.call("POST", "access/ticket", login + "&otp=" + keys.getFirst())
-                                .statusCode())
-                        .as("the used recovery key")
-                        .isEqualTo(401);
-                var code = Command.of("oathtool", "--totp", "-b", released.expected("totp-secret"))
-                        .output()
-                        .strip();
-                for (var otp : List.of(code, keys.getLast())) {
-                    assertThat(api.call("POST", "access/ticket", login + "&otp=" + otp)
-                                    .body())
-                            .contains("\"ticket\"")
-                            .doesNotContain("NeedTFA");
-                }
-            }
-        }
-
-        @Test
-        void pluginsRunAndTheRolloutCanBeRolledBack() throws Exception {
-            Await.match("com.example.rolled +n1 +2.0.0 +active", () -> shell("plugin:list"));
-            assertThat(shell("rolled:version")).isEqualTo("2.0.0\n");
-            assertThat(shell("deployed:version")).isEqualTo("1.0.0\n");
-            assertThat(shell("updated:version")).isEqualTo("2.0.0\n");
-            shell("plugin:rollback com.example.rolled");
-            assertThat(shell("rolled:version")).isEqualTo("1.0.0\n");
-            assertThat(shell("json (bundle:update com.example.updated)"))
-                    .matches(
-                            "\\{\"id\":\\d+,\"state\":\"ACTIVE\",\"version\":\"1.0.0\",\"name\":\"com.example.updated\"}\n");
-        }
-
-        @Test
-        void haRecoversAGuestFromItsReplica() throws Exception {
+        void theGuestArchiveRestores() throws Exception {
             Requires.programs("qemu-system-x86_64", "qemu-img");
-            Await.match("vm:101 +started +n1", () -> shell("ha:status"));
-            Await.match("running", () -> shell("qm:status 101"));
-            assertThat(released.home.resolve(REPLICA)).hasSameBinaryContentAs(released.expectedFile("disk-101"));
+            var archives = matches(ARCHIVES, shell("pvesm:list local --content backup"));
+            assertThat(archives).hasSize(1);
+            shell("qm:restore " + archives.getFirst() + " 104");
+            var config = shell("tree:cat nodes/n1/qemu-server/104.conf");
+            assertThat(config).contains("name: archived", "virtio0: local:104/vm-104-disk-0.raw");
+            assertThat(released.home.resolve("storage/var/lib/vz/images/104/vm-104-disk-0.raw"))
+                    .hasSameBinaryContentAs(released.expectedFile("disk-103"));
+            assertThat(shell("tree:cat qemu-layout/104")).startsWith("0.2\n");
         }
 
-        /** Without the record of the previous boot, the node would not start the guest. */
-        @Test
-        void aGuestStartsAtBootWithItsPendingChange() throws Exception {
+        private void awaitRunning(int vm) {
             Requires.programs("qemu-system-x86_64", "qemu-img");
-            assertThat(released.expected("files/nodes/n1/qemu-server/102.conf")).contains("memory: 16", "[PENDING]");
-            Await.match("running", () -> shell("qm:status 102"));
-            assertThat(shell("tree:cat nodes/n1/qemu-server/102.conf"))
-                    .contains("memory: 32")
-                    .doesNotContain("[PENDING]");
+            Await.match("running", () -> shell("qm:status " + vm));
         }
 
-        @Test
-        void theLastReplicationAndTheMeasurementsAreKnown() throws Exception {
-            try (var api = released.api()) {
-                api.login("root@pam", "root-password");
-                Await.match(
-                        "\"last_sync\":" + released.expected("last-sync"),
-                        () -> api.call("GET", "nodes/n1/replication/102-0/status", "")
-                                .body());
-                assertThat(api.call("GET", "nodes/n1/rrddata?timeframe=hour", "")
-                                .body())
-                        .contains(released.expected("measurements").lines().toList());
-            }
-        }
-
-        @Test
-        void everyEventIsInTheTimeline() throws Exception {
-            var fields = "\"(id|event|message)\": ?\"[^\"]*\"";
-            assertThat(released.expected("timeline.json")).contains("fence.confirmed", "plugin.swapped", "quorum.disk");
-            assertThat(matches(fields, shell("json (events:timeline --limit 10000)")))
-                    .containsAll(matches(fields, released.expected("timeline.json")));
-        }
-
-        @Test
-        void theBackupRestores() throws Exception {
-            var target = released.directory.resolve("restored");
-            var result = PROGRAM.run(
-                    "restore",
-                    "--home",
-                    target.toString(),
-                    released.directory.resolve("backup.tar.gz").toString());
-            assertThat(result.exitCode()).as(result.toString()).isZero();
-            assertThat(released.differences(target, List.of())).isEmpty();
-            for (var file : List.of("etc/authkey", "etc/corosync.conf", "deploy/deployed-1.0.0.jar")) {
-                assertThat(target.resolve(file)).hasSameBinaryContentAs(released.home.resolve(file));
-            }
-        }
-
-        @Test
-        void everyReleasedCommandExistsAndKeepsItsShortName() throws Exception {
-            released.api().close();
-            Await.match("\\d", () -> shell("ssh:port"));
-            var names = Files.readAllLines(RELEASED_NAMES).stream()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(": ", 2))
-                    .flatMap(line -> matches("\\S+", line[1]).stream().map(name -> line[0] + ":" + name))
-                    .toList();
-            assertThat(shell("each $.commands { echo $it }").lines()).containsAll(names);
-            assertThat(shell("port")).isEqualTo(shell("rest:port"));
+        private String commandLine(int vm) throws IOException {
+            var pid = Files.readString(released.home.resolve("run/qemu/" + vm + "/pid"));
+            return Files.readString(Path.of("/proc", pid.strip(), "cmdline"));
         }
     }
 }
