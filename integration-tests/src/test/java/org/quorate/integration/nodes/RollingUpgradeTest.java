@@ -21,6 +21,12 @@ class RollingUpgradeTest {
     private static final int NETWORK = 88;
     private static final List<Integer> NODES = List.of(1, 2, 3);
 
+    /** How a release treats the tokens of {@code root@pam} that have no privilege separation. */
+    private enum Tokens {
+        HAVE_ROOT_ACCESS,
+        NEED_A_GRANT
+    }
+
     /** The files whose write was acknowledged. Each contains its own name. */
     private final List<String> written = new ArrayList<>();
 
@@ -29,12 +35,17 @@ class RollingUpgradeTest {
 
     @Test
     void fromTheLastRelease() throws Exception {
-        upgradeFrom(release("0.2.0"));
+        upgradeFrom(release("0.3.0"), Tokens.NEED_A_GRANT);
+    }
+
+    @Test
+    void fromRelease020() throws Exception {
+        upgradeFrom(release("0.2.0"), Tokens.HAVE_ROOT_ACCESS);
     }
 
     @Test
     void fromTheFirstRelease() throws Exception {
-        upgradeFrom(release("0.1.0"));
+        upgradeFrom(release("0.1.0"), Tokens.HAVE_ROOT_ACCESS);
     }
 
     /** Returns the program of a release. The first use on a machine builds it from the Git history, which takes minutes. */
@@ -51,7 +62,7 @@ class RollingUpgradeTest {
         return new Program(Path.of(directory, "bin/quorate"));
     }
 
-    private void upgradeFrom(Program previous) throws Exception {
+    private void upgradeFrom(Program previous, Tokens tokens) throws Exception {
         var services = new FileServices(folder);
         try (var machines = new BareMachines(folder, NETWORK)) {
             for (int node : NODES) {
@@ -72,7 +83,7 @@ class RollingUpgradeTest {
             for (int node : List.of(2, 1, 3)) {
                 upgradeWhileWriting(machines, node, node % NODES.size() + 1);
                 checkCluster(machines, services, "upgraded" + node);
-                checkRootAccess(machines, node);
+                checkRootAccess(machines, node, tokens);
             }
         }
     }
@@ -85,12 +96,13 @@ class RollingUpgradeTest {
                 .isEmpty();
     }
 
-    /** Only the first upgrade, that of n2, gives the grant. */
-    private static void checkRootAccess(BareMachines machines, int upgraded) throws Exception {
+    /** Only the first upgrade, that of n2, gives the grant, and only to a token that had root access. */
+    private static void checkRootAccess(BareMachines machines, int upgraded, Tokens tokens) throws Exception {
+        boolean granted = upgraded == 2 && tokens == Tokens.HAVE_ROOT_ACCESS;
         var token = machines.shell(upgraded, "json (user:token show root@pam ci)");
         assertThat(token).contains("privsep");
-        assertThat(token.contains("root-access")).as(token).isEqualTo(upgraded == 2);
-        if (upgraded == 2) {
+        assertThat(token.contains("root-access")).as(token).isEqualTo(granted);
+        if (granted) {
             Await.match(
                     "root@pam!ci has kept its root access",
                     () -> Program.ofDistribution()
