@@ -15,6 +15,8 @@
   <properties>
     <packages.phase>none</packages.phase>
     <packages.options />
+    <!-- How the AOT caches are obtained; see src/build/archive.sh. -->
+    <aot.mode>train</aot.mode>
   </properties>
 
   <!-- The repository of the resolver: what is not here cannot become a run bundle. -->
@@ -647,6 +649,7 @@
               <arguments>
                 <argument>${project.build.directory}/quorate</argument>
                 <argument>${project.build.directory}/archive</argument>
+                <argument>${aot.mode}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -680,6 +683,7 @@
       </activation>
       <properties>
         <packages.phase>package</packages.phase>
+        <aot.mode>skip</aot.mode>
       </properties>
     </profile>
     <profile>
@@ -687,19 +691,16 @@
       <id>system</id>
       <properties>
         <packages.phase>package</packages.phase>
+        <aot.mode>skip</aot.mode>
         <packages.options>--fast</packages.options>
       </properties>
     </profile>
     <profile>
-      <id>extended</id>
-      <activation>
-        <property>
-          <name>quorate.long</name>
-          <value>true</value>
-        </property>
-      </activation>
+      <!-- The same without selecting the system tests. -->
+      <id>test-packages</id>
       <properties>
         <packages.phase>package</packages.phase>
+        <aot.mode>skip</aot.mode>
         <packages.options>--fast</packages.options>
       </properties>
     </profile>

@@ -2,6 +2,7 @@
 # Usage: build.sh [--fast] [--no-archives] VERSION TARGET
 #
 # Packages the distribution TARGET/quorate with a Java runtime. Writes the tar archive and the Debian packages into TARGET.
+# The distribution receives that runtime and its AOT caches too, so that a build records them only once.
 #   --fast         compress as fast as possible, for tests
 #   --no-archives  do not start a node to record the AOT caches
 set -eu
@@ -34,6 +35,7 @@ rm -rf "$stage"
 rm -f "$target"/quorate-*.tar.gz "$target"/quorate_*.deb "$target"/quorate-*_*.deb
 mkdir -p "$stage"
 cp -a "$target/quorate" "$program"
+rm -rf "$program/runtime"
 cp "$here/../../LICENSE" "$program"
 if [ -f "$target/quorate-$version.cdx.json" ]; then
     cp "$target/quorate-$version.cdx.json" "$program/share/quorate.cdx.json"
@@ -42,7 +44,10 @@ fi
 "$here/manual.sh" "$program/share/manual"
 cp "$here/truststore.sh" "$program/lib"
 
-"$here/runtime.sh" "$target/quorate" "$work/runtime"
+distribution=$program
+java=
+. "$distribution/lib/java25.sh"
+"$here/runtime.sh" "$program" "$work/runtime"
 cp -a "$work/runtime" "$program/runtime"
 rm "$program/runtime/.key"
 
@@ -53,6 +58,13 @@ if $archives; then
 fi
 chmod -R u+w,go=u-w "$program"
 find "$program/lib" "$program/runtime" -type f \( -name '*.sh' -o -name '*.so' -o -name '*.jsa' -o -name '*.aot' \) -exec chmod 644 {} +
+
+if $archives; then
+    rm -rf "$target/quorate/runtime"
+    cp -a "$program/runtime" "$target/quorate"
+    find "$program/lib" -name '*.aot*' -exec cp -p -t "$target/quorate/lib" {} +
+    cp -L "${java%/bin/java}/lib/security/cacerts" "$target/quorate/runtime/lib/security" || true # as with the JDK
+fi
 
 tar -C "$stage" --sort=name --owner=0 --group=0 --numeric-owner -I "gzip -n -$gzip_level" \
     -cf "$target/quorate-$version.tar.gz" "quorate-$version"

@@ -1,16 +1,20 @@
 #!/bin/sh
-# Usage: archive.sh DISTRIBUTION CACHE
+# Usage: archive.sh DISTRIBUTION CACHE [MODE]
 #
 # Records the AOT caches in lib, with their checksums. They hold the loaded classes of the client commands, of a node, and of
 # a node with the REST API. Each training node forms an encrypted ring with a peer on loopback addresses, and writes files.
 # If the user may create namespaces, it also mounts the cluster file system and serves the IPC sockets.
 #
 # The distribution works without the caches, so a failure is only reported. CACHE keeps the result for the next build with the same
-# jars and the same JVM.
+# jars and the same JVM. The modes are:
+#   train  record the caches unless CACHE has them for these jars (default)
+#   reuse  also accept those of other bundles, which only slows the start of the changed classes
+#   skip   record nothing, because packaging/build.sh supplies the caches
 # shellcheck disable=SC2154 # java25.sh sets java
 set -u
 distribution=$(readlink -f -- "$1")
 cache=$(readlink -m -- "$2")
+mode=${3:-train}
 lib=$distribution/lib
 
 # The IPC sockets and their files have fixed names, which cluster software on this machine may use. The first call is a trial.
@@ -18,19 +22,23 @@ lib=$distribution/lib
 isolate='ip link set lo up && for directory in /run /dev/shm /var/lib/rrdcached; do
     [ ! -d $directory ] || mount -n -t tmpfs training $directory || exit
 done && exec "$@"'
-isolated=${3:-false} # only the script itself passes this argument
+isolated=${4:-false} # only the script itself passes this argument
 if ! $isolated && unshare --net --mount sh -c "$isolate" sh ls "$lib" "${TMPDIR:-/tmp}" >/dev/null 2>&1; then
-    exec unshare --net --mount sh -c "$isolate" sh "$0" "$distribution" "$cache" true
+    exec unshare --net --mount sh -c "$isolate" sh "$0" "$distribution" "$cache" "$mode" true
 fi
 
 . "$lib/java25.sh"
 . "$lib/aot.sh"
-rm -f "$lib"/*.aot "$lib"/*.aot.cksum
 # The packages copy the upgraded jar, and their runtime has no compiler.
 if [ ! -d "$distribution/runtime" ]; then
     "$java" -XX:TieredStopAtLevel=1 "$(dirname -- "$0")/UpgradeClassFiles.java" "$lib/picocli.jar" \
         || echo "picocli is not archived, pvecm will start slower" >&2
 fi
+[ "$mode" != skip ] || exit 0
+if [ "$mode" = reuse ] && cp -p "$cache"/*/* "$lib" 2>/dev/null && aot_is_valid node; then
+    exit 0
+fi
+rm -f "$lib"/*.aot "$lib"/*.aot.cksum
 key=$(cat "$lib"/*.jar "$lib/aot.sh" "$lib/jit.options" "$distribution"/system/*.jar "$distribution/bin/quorate" "$0" "${java%/bin/*}/release" \
     | sha256sum | cut -c1-32)-$isolated
 if [ -d "$cache/$key" ]; then

@@ -32,8 +32,13 @@ class AotCacheTest {
         var result = new Program(Path.of("cp"))
                 .run("-a", bin.toString(), bin.resolveSibling("lib").toString(), copy.toString());
         assertThat(result.exitCode()).as("%s", result).isZero();
-        Files.createSymbolicLink(
-                copy.resolve("system"), bin.resolveSibling("system").toAbsolutePath());
+        // A build with packages has a runtime, for which its caches were recorded.
+        for (var name : List.of("system", "runtime")) {
+            if (Files.exists(bin.resolveSibling(name))) {
+                Files.createSymbolicLink(
+                        copy.resolve(name), bin.resolveSibling(name).toAbsolutePath());
+            }
+        }
     }
 
     @Test
@@ -104,6 +109,7 @@ class AotCacheTest {
                         "127.0.0.1:0");
         try {
             run(variable, "wait-quorate", "--timeout", "100");
+            assertThat(Path.of("/proc/" + node.pid() + "/maps")).content().contains("node-rest.aot");
             run(variable, "pvecm", "create", "unload", "--link0", "127.91.136.77");
             for (int i = 0; i < 4; i++) {
                 run(variable, "node", "restart", "--yes");
