@@ -2,7 +2,6 @@ package org.quorate.guest.qemu;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.guest.qemu.TinyGuest.TIMEOUT;
 
 import java.io.IOException;
@@ -27,47 +26,21 @@ import org.quorate.storage.Volume;
 @Tag("system")
 @Tag("soak")
 class LinuxGuestTest {
-    private static final Path SCRIPTS = Path.of("../../../integration-tests/src/test/containers");
     private static final String BY_ID = "scsi-0QEMU_QEMU_HARDDISK_drive-scsi0";
 
     @TempDir
     private static Path shared = Path.of("");
 
-    private static String root = "";
+    private static Debian13 debian = new Debian13("");
 
     @BeforeAll
     static void buildTheGuest() throws Exception {
         TinyGuest.requireQemu();
-        assumeTrue(
-                System.getProperty("user.name").equals("root") && shared.startsWith("/tmp"),
-                "root, and temporary files in /tmp");
-        root = output(List.of(SCRIPTS.resolve("root").toString()))
-                .lines()
-                .toList()
-                .getLast();
-        Files.copy(SCRIPTS.resolve("machine/initramfs"), shared.resolve("initramfs"));
-        Files.copy(Path.of(root, "boot/vmlinuz"), shared.resolve("vmlinuz"));
+        debian = Debian13.forFilesIn(shared);
+        Files.copy(Debian13.SCRIPTS.resolve("machine/initramfs"), shared.resolve("initramfs"));
+        Files.copy(Path.of(debian.root(), "boot/vmlinuz"), shared.resolve("vmlinuz"));
         var script = Files.copy(Path.of("src/test/resources/udev-initramfs"), shared.resolve("build"));
-        output(inRoot("bash", script.toString(), shared.toString()));
-    }
-
-    private static List<String> inRoot(String... command) {
-        var words = new ArrayList<>(List.of(
-                "unshare",
-                "--mount",
-                "sh",
-                "-ec",
-                "for d in tmp dev proc; do mount --rbind /$d \"$0/$d\"; done; exec chroot \"$0\" \"$@\"",
-                root));
-        words.addAll(List.of(command));
-        return words;
-    }
-
-    private static String output(List<String> command) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+        Debian13.output(debian.command("bash", script.toString(), shared.toString()));
     }
 
     @ParameterizedTest
@@ -107,7 +80,7 @@ class LinuxGuestTest {
                 false,
                 Map.of("scsi0", Host.Backing.MEMORY_FILE),
                 Map.of("net0", new Host.Tap("none", 1500)));
-        var words = debian13 ? inRoot("qemu-system-x86_64") : new ArrayList<>(List.of("qemu-system-x86_64"));
+        var words = debian13 ? debian.command("qemu-system-x86_64") : new ArrayList<>(List.of("qemu-system-x86_64"));
         // A hub replaces the tap, which would need a bridge.
         CommandLine.build(new VmConfig(guest), host)
                 .forEach(word -> words.add(word.startsWith("tap,") ? "hubport,id=tap-net0,hubid=0" : word));
@@ -125,7 +98,7 @@ class LinuxGuestTest {
                 "-append",
                 "console=ttyS0 quiet net.naming_scheme=v252 mitigations=off cryptomgr.notests no_timer_check"));
         words.addAll(List.of("-qmp", "unix:" + directory + "/qmp,server=on,wait=off"));
-        output(words);
+        Debian13.output(words);
         var process = MachineProcess.find(directory.resolve("pid")).orElseThrow();
         try (var qmp = Qmp.connect(directory.resolve("qmp"), TIMEOUT);
                 var console = LineSocket.connect(directory.resolve("serial0"), deadline())) {

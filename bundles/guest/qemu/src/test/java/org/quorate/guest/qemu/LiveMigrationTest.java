@@ -2,7 +2,6 @@ package org.quorate.guest.qemu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.guest.qemu.TinyGuest.ID;
 import static org.quorate.guest.qemu.TinyGuest.TIMEOUT;
@@ -158,12 +157,28 @@ class LiveMigrationTest {
         resume();
     }
 
+    /** Needs QEMU 9 or newer, which lets an emulated guest run while its memory is sent. The first use builds a root file system. */
     @Test
+    @Timeout(900)
     void aGuestThatOutrunsTheTransferIsThrottledAndArrives() throws Exception {
+        Debian13.forFilesIn(directory).runWithQemu(Throttled.class, directory);
+    }
+
+    static final class Throttled {
+        private Throttled() {}
+
+        public static void main(String[] arguments) throws Exception {
+            var test = new LiveMigrationTest(Path.of(arguments[0]));
+            try {
+                test.migrateThrottled();
+            } finally {
+                test.stop();
+            }
+        }
+    }
+
+    private void migrateThrottled() throws Exception {
         start("ide0", BusyGuest.MORE_MEMORY, "ide0: test:d\nvga: none\nmigrate_speed: 0.15");
-        assumeFalse(
-                TinyGuest.human(source, "info version").matches("(?s)[78]\\..*"),
-                "QEMU 9, which lets an emulated guest run");
         copies.clear();
         migrate(0, log::add);
         assertThat(log)
