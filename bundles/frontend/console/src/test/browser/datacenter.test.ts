@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { LONG, openConsole } from './support/browser';
+import { openConsole } from './support/browser';
 import { cluster } from './support/nodes';
 
 const read = (path: string) => cluster.node().shell(`tree:cat ${path}`);
@@ -22,7 +22,7 @@ const OTHER_TYPES = [
 
 test('a storage, an option and a replication job are added, changed and removed', async () => {
   const tab = await openConsole('datacenter/storage');
-  for (const values of [{ Type: 'dir', Directory: join(process.env.QUORATE_DEMO, 'spare') }, ...(LONG ? OTHER_TYPES : [])]) {
+  for (const values of [{ Type: 'dir', Directory: join(process.env.QUORATE_DEMO, 'spare') }, ...OTHER_TYPES]) {
     await tab.perform(tab.button('Add storage'), { ...values, ID: 'spare', Disabled: true });
     await tab.perform(tab.button('Edit', tab.row('spare')), { n2: true });
     expect(await read('storage.cfg')).toMatch(new RegExp(`${values.Type}: spare[^]*nodes n2`));

@@ -1,14 +1,13 @@
 /** Nodes of their own that run only some features. */
 
 import { expect, test } from 'vitest';
-import { LONG } from './support/browser';
 import { expectNoFailure, visitAll } from './support/pages';
 import { standalone } from './support/standalone';
 
 test.for([
   { options: '--features core,console', remedy: "run 'quorate feature enable fencing'" },
   // proxmox.test.ts also has passive nodes.
-  ...(LONG ? [{ options: '--passive', remedy: '--passive' }] : []),
+  { options: '--passive', remedy: '--passive' },
 ])('with $options, the pages explain what is not running', async ({ options, remedy }) => {
   const { tab } = await standalone('few', '127.0.59.1', ...options.split(' '));
   await visitAll(tab, ['datacenter', 'node/few'], async (address) => {

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { LONG, openConsole, type Tab } from './support/browser';
+import { TAKES_SCREENSHOTS, openConsole, type Tab } from './support/browser';
 import { cluster } from './support/nodes';
 
 const n1 = () => cluster.node();
@@ -31,7 +31,7 @@ async function type(tab: Tab, key: string, text: string): Promise<void> {
 async function inspect(tab: Tab, name: string): Promise<void> {
   await tab.loaded();
   await tab.inspect(name);
-  if (LONG) {
+  if (TAKES_SCREENSHOTS) {
     await tab.page.setViewportSize({ width: 400, height: 800 });
     await tab.screenshot(`${name} narrow`);
     await tab.page.setViewportSize({ width: 1400, height: 900 });

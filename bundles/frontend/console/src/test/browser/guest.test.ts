@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { LONG, openConsole, type Tab } from './support/browser';
+import { openConsole, type Tab } from './support/browser';
 import { paintingIso } from './support/iso';
 import { cluster, run } from './support/nodes';
 
@@ -196,34 +196,32 @@ test('an upload shows its progress and is cancelled; a container is created from
   await tab.inspect('container hardware');
 });
 
-if (LONG) {
-  test('a Windows VM gets further devices and options', async () => {
-    await addBridge();
-    const tab = await openConsole('node/n1/summary');
-    await tab.button('Create VM').click();
-    await tab.advance({ ID: '330' }, { 'Install from': 'none', 'Operating system': 'win11' }, { 'Size (GiB)': '1' }, {});
-    await tab.submitTask();
-    onTestFinished(() => cluster.node().program('qm', 'destroy', '330'));
-    for (const [page, button, row, values, result] of [
-      ['hardware', 'Add disk', '', { 'Size (GiB)': '2' }, /sata0.*Size: 2G/],
-      ['hardware', 'Edit', 'sata0', { Discard: 'on', 'Back up': false }, /Back up: No/],
-      ['hardware', 'Detach', 'sata0', {}, /unused0/],
-      ['hardware', 'Attach', 'unused0', { Bus: 'virtio' }, /virtio0/],
-      ['hardware', 'Add network device', '', { Bridge: 'vmbr0' }, /net1.*MAC address/],
-      ['hardware', 'Add CD drive', '', {}, /CD drive \(ide1/],
-      ['hardware', 'Edit', 'Processors', { Cores: '3', 'CPU type': 'host' }, /Cores: 3.*host/],
-      ['options', 'Edit', 'Boot order', { 'Device 1': 'ide2', 'Device 2': 'virtio0' }, /1: ide2.*2: virtio0.*3: net0/],
-      ['options', 'Edit', 'Guest agent', { 'Guest agent': true }, /Guest agentYes/],
-      ['options', 'Edit', 'Start order', { 'Start order': '2', 'Delay after start (s)': '5' }, /2 · Delay/],
-      ['cloud-init', 'Edit', 'Password', { Password: 'first-secret' }, /\*{8}/],
-      ['cloud-init', 'Add cloud-init drive', '', {}, /User/],
-      ['hardware', 'Remove', 'Cloud-init drive', {}, /TPM/],
-    ] as const) {
-      await tab.go(`guest/330/${page}`);
-      await tab.perform(tab.button(button, row ? tab.row(row) : tab.main), values);
-      await tab.row(result).waitFor();
-      await tab.screenshot(`windows ${page}`);
-    }
-    expect(await stored('n1', 'qemu-server/330')).toContain('boot: order=ide2;virtio0;net0');
-  });
-}
+test('a Windows VM gets further devices and options', async () => {
+  await addBridge();
+  const tab = await openConsole('node/n1/summary');
+  await tab.button('Create VM').click();
+  await tab.advance({ ID: '330' }, { 'Install from': 'none', 'Operating system': 'win11' }, { 'Size (GiB)': '1' }, {});
+  await tab.submitTask();
+  onTestFinished(() => cluster.node().program('qm', 'destroy', '330'));
+  for (const [page, button, row, values, result] of [
+    ['hardware', 'Add disk', '', { 'Size (GiB)': '2' }, /sata0.*Size: 2G/],
+    ['hardware', 'Edit', 'sata0', { Discard: 'on', 'Back up': false }, /Back up: No/],
+    ['hardware', 'Detach', 'sata0', {}, /unused0/],
+    ['hardware', 'Attach', 'unused0', { Bus: 'virtio' }, /virtio0/],
+    ['hardware', 'Add network device', '', { Bridge: 'vmbr0' }, /net1.*MAC address/],
+    ['hardware', 'Add CD drive', '', {}, /CD drive \(ide1/],
+    ['hardware', 'Edit', 'Processors', { Cores: '3', 'CPU type': 'host' }, /Cores: 3.*host/],
+    ['options', 'Edit', 'Boot order', { 'Device 1': 'ide2', 'Device 2': 'virtio0' }, /1: ide2.*2: virtio0.*3: net0/],
+    ['options', 'Edit', 'Guest agent', { 'Guest agent': true }, /Guest agentYes/],
+    ['options', 'Edit', 'Start order', { 'Start order': '2', 'Delay after start (s)': '5' }, /2 · Delay/],
+    ['cloud-init', 'Edit', 'Password', { Password: 'first-secret' }, /\*{8}/],
+    ['cloud-init', 'Add cloud-init drive', '', {}, /User/],
+    ['hardware', 'Remove', 'Cloud-init drive', {}, /TPM/],
+  ] as const) {
+    await tab.go(`guest/330/${page}`);
+    await tab.perform(tab.button(button, row ? tab.row(row) : tab.main), values);
+    await tab.row(result).waitFor();
+    await tab.screenshot(`windows ${page}`);
+  }
+  expect(await stored('n1', 'qemu-server/330')).toContain('boot: order=ide2;virtio0;net0');
+});

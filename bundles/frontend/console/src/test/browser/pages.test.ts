@@ -1,20 +1,15 @@
 /** Visits the pages that the menus offer. */
 
 import { expect, onTestFinished, test } from 'vitest';
-import { LONG, openConsole } from './support/browser';
+import { openConsole } from './support/browser';
 import { AUDITOR, cluster } from './support/nodes';
 import { expectNoFailure, visitAll } from './support/pages';
 
 const SUBJECTS = ['datacenter', 'node/n1', 'guest/100', 'storage/n1/demo'];
 
-/** Returns the subjects for a further pass over the pages: the given one, or all in an extended run. */
-function sample(subject: string): string[] {
-  return LONG ? SUBJECTS : [subject];
-}
-
 test.for([
   { width: 1400, dark: false, subjects: SUBJECTS },
-  { width: 400, dark: true, subjects: sample('node/n1') },
+  { width: 400, dark: true, subjects: SUBJECTS },
 ])('the pages are accessible at $width pixels', async ({ subjects, ...options }) => {
   const tab = await openConsole('datacenter', options);
   await visitAll(tab, subjects, async (address) => {
@@ -54,7 +49,7 @@ test('without quorum, the pages load below a banner, and a change is refused', a
   await tab.page.reload();
   await tab.login('root@pam', await cluster.password());
   await tab.sees('No quorum.', banner);
-  await visitAll(tab, sample('guest/100'), async (address) => {
+  await visitAll(tab, SUBJECTS, async (address) => {
     await tab.screenshot(`no quorum ${address}`);
     await expectNoFailure(tab, address);
   });

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { LONG, openConsole, type Tab } from './support/browser';
+import { openConsole, type Tab } from './support/browser';
 import { AUDITOR, cluster } from './support/nodes';
 
 const screenOf = (tab: Tab) => tab.main.locator('.xterm-rows');
@@ -128,7 +128,7 @@ test('the serial console needs VM.Console, and ends with the privilege', async (
   await tab.checkAccessibility();
 
   // The session follows the VM.
-  for (const node of LONG ? ['n3', 'n1'] : []) {
+  for (const node of ['n3', 'n1']) {
     await tab.performTask(tab.button('Migrate'), { 'Target node': node });
     await tab.sees('The session has ended: VM 100 has stopped or moved to another node.');
     await tab.sees(`100 (counter) on ${node}`, tab.main);

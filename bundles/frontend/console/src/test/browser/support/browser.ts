@@ -7,8 +7,8 @@ import { chromium, type Browser, type Locator, type Page } from 'playwright-core
 import { expect, onTestFailed, onTestFinished } from 'vitest';
 import { cluster } from './nodes';
 
-/** Whether this is an extended run, which adds variants and screenshots. */
-export const LONG = process.env.QUORATE_LONG === 'true';
+/** Whether the tests leave screenshots in target/screenshots. */
+export const TAKES_SCREENSHOTS = process.env.QUORATE_SCREENSHOTS === 'true';
 
 const SCREENSHOTS = 'target/screenshots';
 const QUIET = [
@@ -147,15 +147,13 @@ export class Tab {
     expect(overflowing, `sideways scrolling on ${this.page.url()}`).toEqual([]);
   }
 
-  /** In an extended run, records and checks a further state of a page. `pages.test.ts` checks each page once. */
+  /** Records and checks a further state of a page. `pages.test.ts` checks each page once. */
   async inspect(name: string): Promise<void> {
-    if (LONG) {
-      await this.screenshot(name);
-      await this.checkAccessibility();
-    }
+    await this.screenshot(name);
+    await this.checkAccessibility();
   }
 
-  async screenshot(name: string, wanted = LONG): Promise<void> {
+  async screenshot(name: string, wanted = TAKES_SCREENSHOTS): Promise<void> {
     if (wanted) {
       await this.page.screenshot({ path: join(SCREENSHOTS, `${name.replace(/\W+/g, '-')}.png`) });
     }

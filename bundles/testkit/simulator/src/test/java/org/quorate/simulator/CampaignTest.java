@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CampaignTest {
     private static final int SECONDS = 300;
     private static final long FIRST = 100_000;
+    private static final int FRESH_SEEDS = 24;
 
     /** What does not hold today and is known: see docs/design/simulation.md. */
     private static final EnumSet<Invariant> KNOWN_GAPS = EnumSet.of(Invariant.I4, Invariant.I9);
@@ -51,11 +52,24 @@ class CampaignTest {
      */
     @ParameterizedTest
     @ValueSource(longs = {101_831, 102_064, 102_968})
+    @Tag("regression")
     void whatWasFoundOnceDoesNotComeBack(long seed) {
         var faults = EnumSet.allOf(FaultClass.class);
         faults.removeIf(FaultClass::overridesQuorum);
         assertThat(Simulator.run(new Plan(seed, SECONDS, 0, faults, true)).failure())
                 .isEmpty();
+    }
+
+    @Test
+    void allInvariantsHoldWithFreshSeeds() throws InterruptedException {
+        var tally = new Campaign(
+                        Plan.of(FreshSeeds.first(), SECONDS),
+                        FRESH_SEEDS,
+                        Runtime.getRuntime().availableProcessors())
+                .run(_ -> {});
+        assertThat(tally.failures()).isEmpty();
+        assertThat(tally.runs()).isGreaterThanOrEqualTo(FRESH_SEEDS);
+        assertThat(KNOWN_GAPS).containsAll(tally.firstGaps().keySet());
     }
 
     @Test

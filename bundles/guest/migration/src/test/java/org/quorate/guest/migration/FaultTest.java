@@ -47,7 +47,7 @@ class FaultTest {
         var faults = Fault.values();
         var random = new Random(1);
         for (int step = 0; step < steps; step++) {
-            for (var fault : LONG ? List.of(faults) : List.of(faults[(step + kind.ordinal()) % faults.length])) {
+            for (var fault : faults) {
                 run(kind, Map.of(step, fault));
                 if (LONG) {
                     run(

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.simulator.FreshSeeds;
 
-/** {@code -Pextended} runs 1500 seeds; {@code -Dquorate.seeds} sets another number. */
+/** Runs fixed and fresh seeds: 15 of each, or 1500 with {@code quorate.long}; {@code -Dquorate.seeds} sets another number. */
 @Tag("slow")
 class DiskSimulationTest {
     private static final int SEEDS =
@@ -18,7 +19,7 @@ class DiskSimulationTest {
 
     @Test
     void twoSidesAreNeverQuorateAndTheSurvivingHalfAlwaysIs() {
-        long checks = LongStream.rangeClosed(1, SEEDS)
+        long checks = LongStream.concat(LongStream.rangeClosed(1, SEEDS), FreshSeeds.stream(SEEDS))
                 .map(seed -> {
                     try {
                         return faultsAndRecovery(seed);
@@ -28,7 +29,7 @@ class DiskSimulationTest {
                 })
                 .filter(count -> count > 0)
                 .count();
-        assertThat(checks).as("runs in which the disk decided amid faults").isGreaterThan(SEEDS / 2);
+        assertThat(checks).as("runs in which the disk decided amid faults").isGreaterThan(SEEDS);
     }
 
     private static long faultsAndRecovery(long seed) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Somebody speaks in the name of nodes, in their present ring. Without authentication he is believed. */
 @Tag("slow")
 class LiarsFuzzTest {
-    /** {@code -Pextended}: a million packets in all instead of 2500. */
+    /** {@code -Dquorate.long=true}: a million packets in all instead of 2500. */
     private static final int ROUNDS = Boolean.getBoolean("quorate.long") ? 100 : 1;
 
     private static final int PACKETS = 1250;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Packets of older rings, and of somebody outside: a ring that works is not touched by them. */
 @Tag("slow")
 class StrangersFuzzTest {
-    /** {@code -Pextended}: a million packets in all instead of 2500. */
+    /** {@code -Dquorate.long=true}: a million packets in all instead of 2500. */
     private static final int PACKETS = Boolean.getBoolean("quorate.long") ? 250_000 : 2500;
 
     @ParameterizedTest(name = "seed {0}")

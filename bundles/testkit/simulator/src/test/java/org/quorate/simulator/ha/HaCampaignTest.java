@@ -8,11 +8,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.simulator.FreshSeeds;
 
-/** {@code -Pextended} runs 1000 seeds. */
+/** The fixed seeds cover all faults and invariants. With {@code quorate.long}, there are 1000 of them. */
 @Tag("slow")
 class HaCampaignTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 1000 : 20;
+    private static final int FRESH_SEEDS = 20;
 
     @Test
     void allInvariantsHoldInAllLayoutsUnderAllFaults() {
@@ -33,11 +35,23 @@ class HaCampaignTest {
     }
 
     @Test
+    void allInvariantsHoldWithFreshSeeds() {
+        assertThat(FreshSeeds.stream(FRESH_SEEDS)
+                        .parallel()
+                        .mapToObj(seed -> HaSimulator.run(HaPlan.of(seed, 300)))
+                        .toList())
+                .allSatisfy(outcome ->
+                        assertThat(outcome.failure()).as("%s", outcome.plan()).isEmpty());
+    }
+
+    @Test
+    @Tag("regression")
     void aClaimOfAnEarlierBootThatReturnsWithAReplacedCopyIsReleased() {
         assertThat(HaSimulator.run(HaPlan.of(288, 300)).failure()).isEmpty();
     }
 
     @Test
+    @Tag("regression")
     void aForcedPartitionDoesNotRelyOnAnAcknowledgementFromBeforeItLostQuorum() {
         assertThat(HaSimulator.run(HaPlan.of(722, 300)).failure()).isEmpty();
     }

@@ -21,10 +21,6 @@ class DiskMutantTest {
     private static final int FINISHED = 5;
 
     static Stream<Arguments> mutants() {
-        return Boolean.getBoolean("quorate.long") ? allMutants() : allMutants().limit(1);
-    }
-
-    private static Stream<Arguments> allMutants() {
         return Stream.of(
                 argumentSet(
                         "the winner does not wait for the claims of others",

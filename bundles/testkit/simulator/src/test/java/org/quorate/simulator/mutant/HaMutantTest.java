@@ -33,10 +33,6 @@ class HaMutantTest {
                     .areturn());
 
     static Stream<Arguments> mutants() {
-        return Boolean.getBoolean("quorate.long") ? allMutants() : allMutants().limit(1);
-    }
-
-    private static Stream<Arguments> allMutants() {
         return Stream.of(
                 argumentSet(
                         "no startup fencing with two_node",

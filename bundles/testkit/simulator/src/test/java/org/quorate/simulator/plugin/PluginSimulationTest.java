@@ -23,7 +23,7 @@ import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
 import org.quorate.spi.ha.ResourceRuntime;
 
-/** Correct plugins pass 300 seeds with {@code -Pextended}, and each planted bug is found and reproduced. */
+/** Correct plugins pass 300 seeds with {@code -Dquorate.long=true}, and each planted bug is found and reproduced. */
 @Tag("slow")
 class PluginSimulationTest {
     private static final int SEEDS = Boolean.getBoolean("quorate.long") ? 300 : 3;

@@ -21,7 +21,7 @@ class ConstantFaultTest {
     @ParameterizedTest
     @EnumSource
     void ifEachHearsAMajorityTheRingGoesOnWithAllOfThem(Shape shape) {
-        for (int nodes : LONG ? List.of(3, 5, 7, 9) : List.of(5)) {
+        for (int nodes : List.of(3, 5, 7, 9)) {
             var result = ConstantFault.of(shape, nodes, nodes, MINUTES);
             assertThat(result.changes()).isZero();
             assertThat(result.stableAfterNanos()).isZero();

@@ -21,7 +21,7 @@ class ScaleTest {
     private static final long HOP = 100_000;
 
     static IntStream sizes() {
-        return Boolean.getBoolean("quorate.long") ? IntStream.of(3, 8, 12, 16, 32) : IntStream.of(3, 8);
+        return IntStream.of(3, 8, 12, 16, 32);
     }
 
     @ParameterizedTest

@@ -329,13 +329,13 @@ class ScenarioTest {
     /** Seeds that showed a defect once, with the length that they had then. */
     @ParameterizedTest
     @MethodSource("found")
+    @Tag("regression")
     void seedsThatShowedADefectShowItNoMore(long seed) {
         assertThat(Simulator.run(Plan.of(seed, 60)).failure()).isEmpty();
     }
 
     /** Two tokens in one ring; a synchronisation that stood still; a node that gave itself up; rings without end. */
     static LongStream found() {
-        return LongStream.of(271, 364, 776, 717, 212, 248, 262, 343, 356, 523, 623, 626, 782, 790, 964, 981)
-                .limit(Boolean.getBoolean("quorate.long") ? Long.MAX_VALUE : 4);
+        return LongStream.of(271, 364, 776, 717, 212, 248, 262, 343, 356, 523, 623, 626, 782, 790, 964, 981);
     }
 }

@@ -16,9 +16,7 @@ class WrapTest {
     private static final int BEFORE_THE_HIGHEST_BIT = 0x7FFFFFC0;
 
     static IntStream firstNumbers() {
-        return Boolean.getBoolean("quorate.long")
-                ? IntStream.of(0xFFFFFE00, 0xFFFFFFF0, 0x7FFFFE00, BEFORE_THE_HIGHEST_BIT)
-                : IntStream.of(0xFFFFFFF0);
+        return IntStream.of(0xFFFFFE00, 0xFFFFFFF0, 0x7FFFFE00, BEFORE_THE_HIGHEST_BIT);
     }
 
     @ParameterizedTest
