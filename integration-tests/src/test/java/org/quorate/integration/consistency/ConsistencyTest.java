@@ -23,10 +23,11 @@ import org.quorate.integration.corosync.Peers;
 
 /**
  * Clients on all nodes write, read and lock while nodes are killed, paused, cut off and run out of disk space. The results must be
- * linearizable. Each fault occurs once; the extended run takes 30 minutes with a random seed. {@code docs/design/consistency.md} has the
+ * linearizable. Each fault occurs once, or for 30 minutes with {@code quorate.long}. {@code docs/design/consistency.md} has the
  * properties that change this.
  */
 @Tag("system")
+@Tag("safety")
 class ConsistencyTest {
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final long SECONDS =
@@ -36,7 +37,7 @@ class ConsistencyTest {
     /** The shell of a node gives a change up after two. */
     private static final int PATIENCE_MINUTES = 3;
 
-    private final long seed = Long.getLong("quorate.consistency.seed", LONG ? System.nanoTime() : 1);
+    private final long seed = Long.getLong("quorate.consistency.seed", Long.getLong("quorate.rotation", 1));
     private final History history = new History();
     private final AtomicBoolean over = new AtomicBoolean();
 

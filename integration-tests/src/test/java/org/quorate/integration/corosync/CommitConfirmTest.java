@@ -15,6 +15,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Three nodes move to another network on trial. */
 @Tag("system")
+@Tag("safety")
 class CommitConfirmTest {
     @TempDir
     Path folder;
@@ -27,6 +28,7 @@ class CommitConfirmTest {
     private EngineCluster start() throws IOException {
         var cluster = new EngineCluster(folder, Collections.nCopies(3, EngineCluster.Engine.TOTEM));
         try {
+            cluster.nodes().forEach(node -> node.features("core,plugins,access")); // for the audit records
             cluster.configure(initial(cluster));
             cluster.whole();
             return cluster;

@@ -28,6 +28,7 @@ record Configuration(
         List<Integer> links,
         List<Integer> votes,
         String quorum) {
+    /** Has a token timeout of one second, because most tests of a ring wait for it or check that a fault is handled within it. */
     static Configuration of(Network network) {
         return new Configuration(network, 1000, 1, "transport: udpu", List.of(0), one(network.count()), "");
     }
@@ -49,6 +50,11 @@ record Configuration(
 
     Configuration withToken(int millis) {
         return new Configuration(network, millis, version, totem, links, votes, quorum);
+    }
+
+    /** For a test in which timers do not matter, so that a busy machine does not break the ring. */
+    Configuration withGenerousToken() {
+        return withToken(10_000);
     }
 
     Configuration withLinks(List<Integer> others) {

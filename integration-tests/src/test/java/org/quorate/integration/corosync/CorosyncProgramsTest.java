@@ -101,7 +101,7 @@ class CorosyncProgramsTest {
     @Test
     void oursAnswerAsCorosyncsDoInTheSameRing() throws Exception {
         try (var cluster = new MixedCluster(folder, 3, OURS)) {
-            cluster.configure(cluster.configuration().withTotem(KNET, LINKS));
+            cluster.configure(cluster.configuration().withGenerousToken().withTotem(KNET, LINKS));
             cluster.ours().startAfter(DropInTest.PRIVATE_DIRECTORIES, "--ipc");
             cluster.whole();
             Await.until("both know how large packets may be on all links", () -> areMeasured(cluster));

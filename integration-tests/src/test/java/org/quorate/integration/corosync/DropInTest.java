@@ -48,6 +48,7 @@ class DropInTest {
         Requires.programs("rrdcached", "rrdtool", "setpriv", "socat"); // libcpg-dev brings the headers of libqb
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         cluster = new MixedCluster(folder, 3, OURS);
+        cluster.configure(cluster.configuration().withToken(3000));
         ours = cluster.ours();
         var program = compile("src/test/c/qb_client.c", "-lqb");
         int wwwData =

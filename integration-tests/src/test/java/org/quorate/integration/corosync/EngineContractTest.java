@@ -19,6 +19,7 @@ import org.quorate.integration.nodes.Await;
 /** What process groups, ring, quorum and the tree on them promise, whatever the engine is; subclasses say which. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
+@Tag("safety")
 abstract class EngineContractTest {
     private final List<Engine> engines;
     private EngineCluster cluster;

@@ -17,7 +17,7 @@ import org.quorate.integration.nodes.Await;
 
 /**
  * A corosync node and a Quorate node in one partition count alike, whatever is configured, asked for, cut off and connected again.
- * {@code -Pextended}: 210 situations instead of a few.
+ * {@code -Dquorate.long=true}: 210 situations instead of a few.
  */
 @Tag("system")
 class GeneratedQuorumTest {

@@ -111,6 +111,7 @@ class HostNamesTest {
         var network = cluster.network();
         for (var node : cluster.nodes()) {
             var file = Configuration.of(network)
+                    .withGenerousToken()
                     .withTotem(totem, links)
                     .withVersion(version)
                     .write(node.folder());

@@ -11,7 +11,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Real corosync nodes and one Quorate node over knet, and what each of them says of its links. */
 abstract class KnetCheckpoints {
-    /** {@code -Pextended}: more of the same. */
+    /** {@code -Dquorate.long=true}: more of the same. */
     static final boolean LONG = Boolean.getBoolean("quorate.long");
 
     static final String KNET = "transport: knet";
@@ -20,9 +20,6 @@ abstract class KnetCheckpoints {
     static final int OURS = 2;
     static final int PORT = 5405;
     static final int KEY_BYTES = 256;
-
-    /** When encryption begins, corosync stands still for a second and a half: it loads the library. */
-    static final int PATIENT_TOKEN_MILLIS = 10_000;
 
     @TempDir
     Path folder;

@@ -135,7 +135,7 @@ class KnetEncryptionTest extends KnetCheckpoints {
     @Test
     void checkpoint16EncryptionBeginsAndEndsAndANodeComesAndGoesWhileMessagesFlow() throws IOException {
         try (var cluster = cluster(KNET, 1)) {
-            cluster.configure(cluster.configuration().withNodes(2).withToken(PATIENT_TOKEN_MILLIS));
+            cluster.configure(cluster.configuration().withNodes(2).withGenerousToken());
             var third = cluster.real(1);
             cluster.real(0).start();
             cluster.ours().start();

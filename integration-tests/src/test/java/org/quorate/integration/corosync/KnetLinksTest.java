@@ -163,7 +163,7 @@ class KnetLinksTest extends KnetCheckpoints {
             totem.append(section(link, QUICK + "\n    knet_link_priority: " + (Network.LINKS - link)));
         }
         try (var cluster = cluster(totem.toString(), Network.LINKS, 2, key(KEY_BYTES))) {
-            cluster.configure(cluster.configuration().withToken(PATIENT_TOKEN_MILLIS));
+            cluster.configure(cluster.configuration().withGenerousToken());
             cluster.whole();
             Await.until("all links are up everywhere", () -> allConnected(cluster));
             try (var tour = new Tour(cluster.joinAll("eight"))) {

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.integration.nodes.Await;
 
 /** A node starts before the addresses of its links are configured. */
@@ -24,17 +23,12 @@ class LateAddressTest {
         Peers.assume();
     }
 
-    /** The transports share the code under test; {@code -Pextended} runs all of them. */
-    static List<String> transports() {
-        return KnetCheckpoints.LONG ? List.of("knet", "udpu", "udp") : List.of("udp");
-    }
-
     @ParameterizedTest
-    @MethodSource("transports")
+    @ValueSource(strings = {"knet", "udpu", "udp"})
     void linksComeUpAsTheirAddressesAppear(String transport) throws Exception {
         try (var cluster = new EngineCluster(folder, Collections.nCopies(2, EngineCluster.Engine.TOTEM))) {
             var network = cluster.network();
-            var configuration = Configuration.of(network).withTotem("transport: " + transport, 2);
+            var configuration = Configuration.of(network).withGenerousToken().withTotem("transport: " + transport, 2);
             cluster.configure(configuration);
             network.removeAddress(1, 1);
             network.removeAddress(2, 0);

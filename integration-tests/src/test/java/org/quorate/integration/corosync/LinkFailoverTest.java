@@ -13,6 +13,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Three Quorate nodes over two links of knet; the one that carries fails under load, in one way after another, and is back. */
 @Tag("system")
+@Tag("safety")
 class LinkFailoverTest {
     private static final int MESSAGES = 400;
     private static final int SENDERS = 3;
@@ -52,11 +53,10 @@ class LinkFailoverTest {
             try (var tour = cluster.tour("failover")) {
                 tour.mark(tour.all().getFirst());
                 fails(cluster, tour, network -> network.cutLink(0));
-                if (Boolean.getBoolean("quorate.long")) {
-                    fails(cluster, tour, network -> network.cutFrom(1, 0));
-                    fails(cluster, tour, network -> network.loseOn(0, 30));
-                    fails(cluster, tour, network -> network.narrow(0, NARROW_BYTES));
-                }
+
+                fails(cluster, tour, network -> network.cutFrom(1, 0));
+                fails(cluster, tour, network -> network.loseOn(0, 30));
+                fails(cluster, tour, network -> network.narrow(0, NARROW_BYTES));
             }
         }
     }

@@ -28,6 +28,7 @@ class LinkMatrixTest {
     @Test
     void aPairOfWhichOnlyOneHearsTheOtherIsNamedAtEachNodeUntilItIsMended() throws IOException {
         try (var cluster = new EngineCluster(folder, Collections.nCopies(NODES, EngineCluster.Engine.TOTEM))) {
+            cluster.nodes().forEach(node -> node.features("core,plugins,netcheck"));
             cluster.configure(Configuration.of(cluster.network()).withTotem("transport: knet", 2));
             for (var node : cluster.nodes()) {
                 node.start();

@@ -16,6 +16,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Three Quorate nodes over udp and udpu with what corosync has over knet only, written as for corosync 2. */
 @Tag("system")
+@Tag("safety")
 class LinkedUdpTest {
     /** Of a cluster that is named "mixed", on its two links. */
     private static final List<String> GROUPS = List.of("239.192.13.51", "239.192.13.52");

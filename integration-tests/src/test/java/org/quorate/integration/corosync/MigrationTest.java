@@ -20,6 +20,7 @@ import org.quorate.integration.nodes.Requires;
  * database in its schema whose last change is still in SQLite's log.
  */
 @Tag("system")
+@Tag("safety")
 class MigrationTest {
     private static final Program QUORATE = Program.ofDistribution();
     private static final Path SYSTEMCTL =

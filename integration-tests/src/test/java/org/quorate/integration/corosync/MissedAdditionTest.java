@@ -16,6 +16,7 @@ import org.quorate.integration.nodes.Await;
 
 /** Adds n4 while n3 is cut off. When n3 returns, it exchanges no packet with n4, and the others need n4 for their quorum. */
 @Tag("system")
+@Tag("safety")
 class MissedAdditionTest {
     @TempDir
     Path folder;
@@ -24,6 +25,7 @@ class MissedAdditionTest {
     void theOthersKeepTheirQuorumWhenItReturns() throws Exception {
         Peers.assume();
         try (var cluster = new EngineCluster(folder, Collections.nCopies(4, Engine.TOTEM))) {
+            cluster.nodes().forEach(node -> node.features("core,plugins,events"));
             var base = Configuration.of(cluster.network()).withToken(3000).withTotem("transport: knet", 1);
             var n1 = cluster.node(1);
             cluster.configure(base.withNodes(3));

@@ -30,8 +30,9 @@ import org.quorate.integration.nodes.Await;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("system")
+@Tag("safety")
 abstract class MixedRingTest {
-    /** {@code -Pextended}: the idle ring runs for ten minutes, and the flood has a million messages. */
+    /** {@code -Dquorate.long=true}: the idle ring runs for ten minutes, and the flood has a million messages. */
     private static final boolean LONG = Boolean.getBoolean("quorate.long");
 
     /** Of one rotation on an idle ring of three nodes: (token + 650 ms) / 4.2 * 0.8 - 10. */

@@ -30,7 +30,9 @@ class NetcheckClusterTest {
     void allPairsAreMeasuredOnEachLinkAndAFaultIsNamedByANodeThatDoesNotHaveIt()
             throws IOException, InterruptedException {
         try (var cluster = new EngineCluster(folder, Collections.nCopies(3, EngineCluster.Engine.TOTEM))) {
-            cluster.configure(Configuration.of(cluster.network()).withTotem("transport: knet", LINKS));
+            cluster.nodes().forEach(node -> node.features("core,plugins,netcheck"));
+            cluster.configure(
+                    Configuration.of(cluster.network()).withGenerousToken().withTotem("transport: knet", LINKS));
             for (var node : cluster.nodes()) {
                 node.start();
             }

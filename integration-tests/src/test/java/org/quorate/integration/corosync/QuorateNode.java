@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.quorate.integration.nodes.Await;
 import org.quorate.integration.nodes.Program;
+import org.quorate.integration.nodes.ShellCalls;
 
 /** A Quorate node with the group probe among its plugins. */
 public final class QuorateNode implements Node {
@@ -24,6 +25,7 @@ public final class QuorateNode implements Node {
     private final Path folder;
     private final String engine;
     private final NodeProcess process;
+    private String features = "core,plugins";
 
     /** Not started. It is to have a ring of its own. */
     QuorateNode(Network network, int id, Path folder) throws IOException {
@@ -62,7 +64,14 @@ public final class QuorateNode implements Node {
 
     @Override
     public void start() throws IOException {
-        process.start(network.inside(id, command()));
+        var words = new ArrayList<>(command());
+        words.addAll(List.of("--features", features));
+        process.start(network.inside(id, words));
+    }
+
+    /** Sets {@code --features} for {@link #start}. The default is the core with the plugins, for the probe. */
+    void features(String list) {
+        features = list;
     }
 
     /** Starts it with further options, in mount and UTS namespaces of its own, where a shell command runs first. */
@@ -151,7 +160,7 @@ public final class QuorateNode implements Node {
     }
 
     public Program.Result shell(String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home().toString(), "-c", command);
+        return ShellCalls.run(home(), command);
     }
 
     /** One of corosync's own programs, in our version. */

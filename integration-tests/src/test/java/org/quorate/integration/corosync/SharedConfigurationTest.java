@@ -38,7 +38,7 @@ class SharedConfigurationTest {
             var beside = cluster.node(2);
             var daemon = cluster.daemon(2);
             var daemonFile = daemon.folder().resolve("corosync.conf");
-            var base = Configuration.of(cluster.network()).withToken(KnetCheckpoints.PATIENT_TOKEN_MILLIS);
+            var base = Configuration.of(cluster.network()).withGenerousToken();
             var first = Files.readString(base.withTotem(
                             "transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n  keyfile: " + key, 1)
                     .write(daemon.folder()));

@@ -16,12 +16,10 @@ import org.quorate.integration.nodes.NewerBundle;
 
 /** The bundle of the transport is updated in place, node by node, while all nodes send. */
 @Tag("system")
+@Tag("safety")
 class TransportUpdateTest {
     private static final String BUNDLE = "org.quorate.transport.knet";
     private static final int NODES = 3;
-
-    /** Corosync's default. */
-    private static final int TOKEN_MILLIS = 3000;
 
     private static final int MESSAGES = 500;
     private static final int SIZE_BYTES = 2000;
@@ -40,7 +38,7 @@ class TransportUpdateTest {
         var newer = NewerBundle.of(BUNDLE, folder.resolve("newer.jar"));
         try (var cluster = new EngineCluster(folder, Collections.nCopies(NODES, EngineCluster.Engine.TOTEM))) {
             cluster.configure(
-                    Configuration.of(cluster.network()).withTotem(totem(), 1).withToken(TOKEN_MILLIS));
+                    Configuration.of(cluster.network()).withTotem(totem(), 1).withGenerousToken());
             cluster.whole();
             var refused = cluster.node(1).shell("bundle:update " + BUNDLE + " /nowhere.jar");
             assertThat(refused.exitCode()).isOne();

@@ -17,7 +17,7 @@ import org.quorate.integration.corosync.Command;
 
 /**
  * Many clients at once on one of three nodes, and many who guess passwords: each gets an answer, and the ring goes on. What it took is
- * printed; {@code -Pextended} for 200 clients and 10,000 guesses.
+ * printed; {@code -Dquorate.long=true} for 200 clients and 10,000 guesses.
  */
 @Tag("system")
 class ApiLoadTest {
@@ -44,8 +44,7 @@ class ApiLoadTest {
     Path folder;
 
     private String shell(int node, String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", folder.resolve("n" + node).toString(), "-c", command)
-                .output();
+        return ShellCalls.run(folder.resolve("n" + node), command).output();
     }
 
     /** From a node to itself through the ring, and how long the token took for its rotations meanwhile. */

@@ -1,12 +1,14 @@
 package org.quorate.integration.nodes;
 
 import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /**
  * Polls a condition until it holds or a timeout expires. The interval grows with the time waited and with the duration of a poll, because a
- * poll may start a JVM, which competes for the processors with the nodes that the test waits for.
+ * poll may start a JVM, which competes for the processors with the nodes that the test waits for. The cause of the error is a
+ * {@link TimeoutException}, by which {@code .ci/run} tells a timeout from a failed assertion.
  */
 public final class Await {
     private static final Duration BOUND = Duration.ofSeconds(60);
@@ -67,6 +69,6 @@ public final class Await {
             long step = Math.max((now - begun) / PATIENCE, PAUSE_FACTOR * (now - looked));
             LockSupport.parkNanos(Math.clamp(step, MIN_STEP_NANOS, MAX_STEP_NANOS));
         }
-        throw new AssertionError("waited " + bound.toSeconds() + " s until " + what + last);
+        throw new AssertionError("waited " + bound.toSeconds() + " s until " + what + last, new TimeoutException());
     }
 }

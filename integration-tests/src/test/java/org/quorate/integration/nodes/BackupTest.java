@@ -11,6 +11,7 @@ import org.quorate.integration.nodes.Program.Result;
 
 /** {@code quorate backup}, {@code restore} and {@code report} with node processes. */
 @Tag("system")
+@Tag("safety")
 class BackupTest {
     private static final Program QUORATE = Program.ofDistribution();
     private static final Program TAR = new Program(Path.of("/usr/bin/tar"));

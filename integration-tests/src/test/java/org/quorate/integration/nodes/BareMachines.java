@@ -67,6 +67,9 @@ final class BareMachines implements AutoCloseable {
     }
 
     String shell(int node, String command) throws IOException, InterruptedException {
+        if (!installed.containsKey(node)) {
+            return ShellCalls.run(home(node), command).output();
+        }
         return program(node)
                 .run("shell", "--home", home(node).toString(), "-c", command)
                 .output();
@@ -148,7 +151,8 @@ final class BareMachines implements AutoCloseable {
     /** Of a count that is quorate. */
     void awaitVotes(int node, int expected, int total) {
         Await.until("n" + node + " counts " + total + " of " + expected + " votes", () -> {
-            var status = pvecm(node, "status");
+            var status =
+                    installed.containsKey(node) ? pvecm(node, "status") : ShellCalls.run(home(node), "pvecm:status");
             return status.exitCode() == 0
                     && status.output()
                             .matches("(?s).*Expected votes: +" + expected + "\\n.*Total votes: +" + total + "\\n.*");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with an outdated corosync.conf fetch the newer one and join. */
 @Tag("system")
+@Tag("safety")
 class CatchingUpTest {
     private static final int NETWORK = 84;
     private static final Pattern VERSION = Pattern.compile("config_version: ([0-9]+)");

@@ -33,7 +33,7 @@ class ConsoleTest {
     }
 
     private Program.Result ask(String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", folder.resolve("n1").toString(), "-c", command);
+        return ShellCalls.run(folder.resolve("n1"), command);
     }
 
     @Test

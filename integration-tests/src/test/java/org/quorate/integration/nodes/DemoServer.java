@@ -24,6 +24,7 @@ record DemoServer(Path folder, String host, String port, String password, Path a
         var words = new ArrayList<>(
                 List.of("demo", "--dir", folder.toString(), "--nodes", Integer.toString(nodes), "--detach"));
         words.addAll(List.of(options));
+        TestCluster.prepareDemo(folder, nodes);
         var started = PROGRAM.run(words.toArray(String[]::new));
         assertThat(started.exitCode()).as(started.toString()).isZero();
         var server = SERVER.matcher(started.output());

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * They call the machines' programs through wrappers, and read a copy of the machines' {@code /proc} and {@code /sys}.
  */
 @Tag("system")
+@Tag("safety")
 @Tag("soak")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DrbdKernelTest {

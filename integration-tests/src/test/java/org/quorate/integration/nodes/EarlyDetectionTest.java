@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The fence delay is longer than the test, so only a power loss can lead to a recovery. */
 @Tag("system")
+@Tag("safety")
 class EarlyDetectionTest {
     @TempDir
     Path folder;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator and the power of the nodes, which are files that an agent of Debian's switches. */
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("system")
+@Tag("safety")
 class FencingTest {
     @TempDir
     static Path folder;

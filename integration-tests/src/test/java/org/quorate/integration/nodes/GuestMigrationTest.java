@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
-import org.junit.jupiter.api.AfterAll;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates real guests between node processes. The migration bundle's {@code FaultTest} covers the same behavior with fakes. */
 @Tag("system")
+@Tag("safety")
+@SharesCluster
 class GuestMigrationTest {
     /** A boot sector that counts timer ticks at address 0x500: {@code ds = 0; sti; loop: hlt; inc dword [0x500]; jmp loop}. */
     private static final String COUNTER = "31c08ed8fbf466ff060005ebf8";
@@ -49,13 +51,9 @@ class GuestMigrationTest {
     private record Downtime(double pauseMillis, double qemuMillis) {}
 
     @BeforeAll
-    static void startCluster() throws Exception {
+    static void startCluster(TestCluster shared) throws Exception {
         Requires.programs("qemu-system-x86_64", "qemu-img", "qemu-io", "swtpm_setup", "genisoimage");
-        for (int node = 1; node <= 3; node++) {
-            var etc = Files.createDirectories(directory.resolve("n" + node + "/etc"));
-            Files.writeString(etc.resolve("quorate.json"), "{\"org.quorate.storage\": {\"local.root\": \"disks\"}}");
-        }
-        cluster = TestCluster.start(directory, 5000);
+        cluster = shared;
         Files.writeString(
                 cluster.file(1, "storage.cfg"), """
                 dir: local
@@ -80,13 +78,6 @@ class GuestMigrationTest {
             process.destroyForcibly();
             process.onExit().join();
         });
-    }
-
-    @AfterAll
-    static void stopCluster() throws IOException {
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
     @Test
@@ -461,12 +452,10 @@ class GuestMigrationTest {
     }
 
     private static List<ProcessHandle> machines(String part) {
-        return ProcessHandle.allProcesses()
-                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
-                .filter(process -> {
-                    var line = process.info().commandLine().orElse("");
-                    return line.contains(directory + "/") && line.contains(part);
-                })
+        return Stream.of(directory, cluster.directory())
+                .flatMap(root -> TestCluster.guests(root + "/").stream())
+                .distinct()
+                .filter(process -> process.info().commandLine().orElse("").contains(part))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs VMs in a cluster that is being upgraded from release 0.2.0, whose VMs have another hardware layout. */
 @Tag("system")
+@Tag("safety")
 class GuestUpgradeTest {
     private static final int NETWORK = 154;
     private static final String VM =

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Updates the bundles that a failover needs while the master waits to fence a node. */
 @Tag("system")
+@Tag("safety")
 class HaBundleUpdateTest {
     @TempDir
     static Path folder;

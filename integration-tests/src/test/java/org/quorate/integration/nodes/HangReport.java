@@ -21,16 +21,19 @@ final class HangReport {
 
     /** Finds the node by the argument {@code --home}. */
     static String of(Process command, List<String> arguments) throws IOException, InterruptedException {
-        var report = "Threads of the command:\n" + threads(command.pid());
+        return "Threads of the command:\n" + threads(command.pid()) + ofNode(arguments);
+    }
+
+    static String ofNode(List<String> arguments) throws IOException, InterruptedException {
         int home = arguments.indexOf("--home") + 1;
         if (home == 0 || home == arguments.size()) {
-            return report;
+            return "";
         }
         var pidFile = Path.of(arguments.get(home), "run/quorate.pid");
         return Files.exists(pidFile)
-                ? report + "\nThreads of the node:\n"
+                ? "\nThreads of the node:\n"
                         + threads(Long.parseLong(Files.readString(pidFile).strip()))
-                : report;
+                : "";
     }
 
     private static String threads(long pid) throws IOException, InterruptedException {

@@ -23,6 +23,7 @@ import org.quorate.integration.corosync.Command;
 
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("system")
+@Tag("safety")
 class HighAvailabilityTest {
     private static final String RESOURCES = "ha/resources.cfg";
 
@@ -241,6 +242,7 @@ class HighAvailabilityTest {
             Files.delete(fsyncControl());
         }
         awaitStatus("Master: +n1.*ocf:a +started +n1 ");
+        Await.until("n1 has restarted the service that died", () -> runsOn("a").equals(List.of(1)));
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does with what the tree was. */
 @Tag("system")
+@Tag("safety")
 class HistoryTest {
     private static final Pattern VERSION = Pattern.compile("(?m)^(\\d+) +\\S+ \\S+ +\\d+ +changed");
 

@@ -144,6 +144,7 @@ class LeakTest {
     }
 
     @Test
+    @Tag("soak")
     void aHundredUpdatesOfEachBundleLeaveNoClassLoaderThreadOrHeap() throws Exception {
         for (var bundle : swappable()) {
             var update = "leak:replace " + bundle + "; ";

@@ -50,7 +50,7 @@ final class LocalNode implements AutoCloseable {
     }
 
     String shell(String command) throws IOException, InterruptedException {
-        return PROGRAM.run("shell", "--home", home().toString(), "-c", command).output();
+        return ShellCalls.run(home(), command).output();
     }
 
     /** What a script printed, and how it ended. */

@@ -152,7 +152,7 @@ class LocalPluginsTest {
     }
 
     private String shell(String command) throws IOException, InterruptedException {
-        return PROGRAM.run("shell", "--home", home.toString(), "-c", command).output();
+        return ShellCalls.run(home, command).output();
     }
 
     private long count(String text) throws IOException {

@@ -75,7 +75,7 @@ final class LoneNode implements AutoCloseable {
     }
 
     Program.Result shell(String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home().toString(), "-c", command);
+        return ShellCalls.run(home(), command);
     }
 
     LoneNode awaitRing() {

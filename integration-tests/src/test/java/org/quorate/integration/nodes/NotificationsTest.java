@@ -209,11 +209,7 @@ class NotificationsTest {
         int survivor = leader == 3 ? 1 : 3;
         ok(leader, "corosync-quorumtool -v 3 -n " + leader);
         cluster.awaitVotes(survivor, 5);
-        if (Boolean.getBoolean("quorate.long")) {
-            cluster.kill(leader); // the successor must wait for the lease
-        } else {
-            cluster.end(leader);
-        }
+        cluster.kill(leader); // the successor must wait for the lease
         Files.delete(directory.resolve("busy"));
 
         Await.match(

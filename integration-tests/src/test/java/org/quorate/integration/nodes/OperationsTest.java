@@ -376,7 +376,7 @@ class OperationsTest {
     }
 
     private static Program.Result shell(String command) throws IOException, InterruptedException {
-        return PROGRAM.run("shell", "--home", home().toString(), "-c", command);
+        return ShellCalls.run(home(), command);
     }
 
     private static Program.Result run(String line) throws IOException, InterruptedException {

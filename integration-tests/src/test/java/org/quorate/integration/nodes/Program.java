@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The program {@code quorate} of the distribution, run as a user would. */
 public record Program(Path path) {
@@ -43,8 +44,10 @@ public record Program(Path path) {
             var process = builder(output, words).redirectInput(input).start();
             if (!process.waitFor(DEADLINE_SECONDS, TimeUnit.SECONDS)) {
                 try {
-                    throw new AssertionError("quorate " + List.of(words) + " did not end:\n" + Files.readString(output)
-                            + HangReport.of(process, List.of(words)));
+                    throw new AssertionError(
+                            "quorate " + List.of(words) + " did not end:\n" + Files.readString(output)
+                                    + HangReport.of(process, List.of(words)),
+                            new TimeoutException());
                 } finally {
                     process.destroyForcibly();
                 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes, and the arbiter of the corosync project: one of them goes on when the other dies, and neither when both are alone. */
 @Tag("system")
+@Tag("safety")
 class QuorumDeviceTest {
     private static final Path ARBITER = Path.of("/usr/bin/corosync-qnetd");
 

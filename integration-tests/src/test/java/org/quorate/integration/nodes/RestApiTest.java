@@ -48,7 +48,7 @@ class RestApiTest {
     }
 
     private Program.Result ask(int node, String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home(node), "-c", command);
+        return ShellCalls.run(Path.of(home(node)), command);
     }
 
     private Program.Result ask(String command) throws IOException, InterruptedException {
@@ -215,7 +215,6 @@ class RestApiTest {
         manageAccounts(api);
     }
 
-    /** {@code ReleasedSurfaceTest} and {@code ProceduresTest} join nodes in CI. */
     @Test
     @Timeout(240)
     void nodesJoinWithATokenOrAPasswordAndAreRemoved() throws Exception {

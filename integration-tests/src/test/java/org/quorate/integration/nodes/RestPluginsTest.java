@@ -219,7 +219,7 @@ class RestPluginsTest {
     }
 
     private static Program.Result shell(String command) throws Exception {
-        return PROGRAM.run("shell", "--home", home().toString(), "-c", command);
+        return ShellCalls.run(home(), command);
     }
 
     private static Path home() {

@@ -25,7 +25,7 @@ class RingPluginsTest {
 
     @Test
     void faultyPluginsChangeNothingAndAHealthyTransportTakesOver() throws Exception {
-        try (var cluster = TestCluster.start(directory, 10_000)) {
+        try (var cluster = TestCluster.start(directory)) {
             var ring = cluster.status(1, "Ring ID");
             survivesABrokenTransport(cluster);
             TestPlugin.of(PLUGIN, "1.0.0", RingPlugins.class)

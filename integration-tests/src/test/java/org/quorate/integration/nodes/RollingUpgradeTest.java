@@ -17,6 +17,7 @@ import org.quorate.integration.corosync.Command;
 
 /** Upgrades a cluster of a release node by node, while a client writes and an HA service runs. */
 @Tag("system")
+@Tag("safety")
 class RollingUpgradeTest {
     private static final int NETWORK = 88;
     private static final List<Integer> NODES = List.of(1, 2, 3);

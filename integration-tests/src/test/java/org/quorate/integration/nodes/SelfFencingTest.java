@@ -18,8 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Without fence devices. The watchdogs are files, which keep what they were fed with, and reset nothing. */
 @TestMethodOrder(OrderAnnotation.class)
 @Tag("system")
+@Tag("safety")
 class SelfFencingTest {
     private static final byte FAREWELL = 'V';
+
+    /** Well below the HA timeouts of this test. */
+    private static final int TOKEN_MILLIS = 1000;
 
     @TempDir
     static Path folder;
@@ -38,7 +42,7 @@ class SelfFencingTest {
                     "\"timeout.seconds\": 5, \"lease.seconds\": 5, \"watchdog\": \"%s\", \"watchdog.seconds\": 2"
                             .formatted(watchdog(node)));
         }
-        cluster = TestCluster.start(folder.resolve("cluster"));
+        cluster = TestCluster.start(folder.resolve("cluster"), TOKEN_MILLIS);
         for (var service : new String[] {"a", "b", "c"}) {
             cluster.shell(1, "ha:add ocf:" + service + " agent=test:File");
         }

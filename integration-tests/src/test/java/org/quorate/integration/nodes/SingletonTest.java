@@ -7,76 +7,66 @@ import com.example.singleton.Singleton;
 import com.example.singleton.Stubborn;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Components with {@code @ClusterSingleton} and {@code @WhileQuorate} on three nodes. */
 @Tag("system")
+@Tag("safety")
+@SharesCluster
 class SingletonTest {
-    @TempDir
-    Path directory;
-
     @Test
-    void aSingletonRunsOnOneNodeMovesWhenThatDiesAndStopsWithoutQuorum() throws Exception {
-        try (var cluster = TestCluster.start(directory)) {
-            for (int node = 1; node <= 3; node++) {
-                TestPlugin.of("com.example.singleton", "1.0.0", Singleton.class, Quorate.class)
-                        .write(cluster.home(node).resolve("deploy/singleton.jar"));
-            }
-            Await.until(
-                    "all three are quorate", () -> nodesWith(cluster, "quorate").size() == 3);
-            int first = awaitLeader(cluster);
-            long firstToken = token(cluster, first);
-
-            cluster.kill(first);
-            Files.delete(cluster.home(first).resolve("singleton"));
-            int second = awaitLeader(cluster);
-            assertThat(token(cluster, second)).isGreaterThan(firstToken);
-            assertThat(cluster.log(second)).contains("when the previous leader's lease has expired");
-
-            int third = 6 - first - second;
-            for (int node : List.of(second, third)) {
-                TestPlugin.of("com.example.stubborn", "1.0.0", Stubborn.class)
-                        .write(cluster.home(node).resolve("deploy/stubborn.jar"));
-            }
-            Await.until(
-                    "a second singleton runs",
-                    () -> !nodesWith(cluster, "stubborn").isEmpty());
-            assertThat(nodesWith(cluster, "stubborn")).containsExactly(second);
-
-            cluster.kill(third);
-            Await.until(
-                    "the component that needs quorum has stopped",
-                    () -> !nodesWith(cluster, "quorate").contains(second));
-            Await.until(
-                    "the singleton has stopped despite the other one",
-                    () -> nodesWith(cluster, "singleton").isEmpty());
-            Await.match(
-                    "plugin com.example.stubborn 1.0.0: activation or deactivation for condition leader did not return",
-                    () -> cluster.log(second));
-            cluster.kill(second);
+    void aSingletonRunsOnOneNodeMovesWhenThatDiesAndStopsWithoutQuorum(TestCluster cluster) throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            TestPlugin.of("com.example.singleton", "1.0.0", Singleton.class, Quorate.class)
+                    .write(cluster.home(node).resolve("deploy/singleton.jar"));
         }
+        Await.until("all three are quorate", () -> nodesWith(cluster, "quorate").size() == 3);
+        int first = awaitLeader(cluster);
+        long firstToken = token(cluster, first);
+
+        cluster.kill(first);
+        Files.delete(cluster.home(first).resolve("singleton"));
+        int second = awaitLeader(cluster);
+        assertThat(token(cluster, second)).isGreaterThan(firstToken);
+        assertThat(cluster.log(second)).contains("when the previous leader's lease has expired");
+
+        int third = 6 - first - second;
+        for (int node : List.of(second, third)) {
+            TestPlugin.of("com.example.stubborn", "1.0.0", Stubborn.class)
+                    .write(cluster.home(node).resolve("deploy/stubborn.jar"));
+        }
+        Await.until(
+                "a second singleton runs", () -> !nodesWith(cluster, "stubborn").isEmpty());
+        assertThat(nodesWith(cluster, "stubborn")).containsExactly(second);
+
+        cluster.kill(third);
+        Await.until(
+                "the component that needs quorum has stopped",
+                () -> !nodesWith(cluster, "quorate").contains(second));
+        Await.until(
+                "the singleton has stopped despite the other one",
+                () -> nodesWith(cluster, "singleton").isEmpty());
+        Await.match(
+                "plugin com.example.stubborn 1.0.0: activation or deactivation for condition leader did not return",
+                () -> cluster.log(second));
+        cluster.kill(second);
     }
 
     @Test
-    void aLeaderThatStopsHandsOverWithoutWaitingForItsLease() throws Exception {
-        try (var cluster = TestCluster.start(directory)) {
-            for (int node = 1; node <= 3; node++) {
-                TestPlugin.of("com.example.singleton", "1.0.0", Singleton.class, Quorate.class)
-                        .write(cluster.home(node).resolve("deploy/singleton.jar"));
-            }
-            Await.until(
-                    "all three are quorate", () -> nodesWith(cluster, "quorate").size() == 3);
-            int first = awaitLeader(cluster);
-            cluster.end(first);
-            int second = awaitLeader(cluster);
-            assertThat(second).isNotEqualTo(first);
-            assertThat(cluster.log(second)).doesNotContain("lease has expired");
+    void aLeaderThatStopsHandsOverWithoutWaitingForItsLease(TestCluster cluster) throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            TestPlugin.of("com.example.singleton", "1.0.0", Singleton.class, Quorate.class)
+                    .write(cluster.home(node).resolve("deploy/singleton.jar"));
         }
+        Await.until("all three are quorate", () -> nodesWith(cluster, "quorate").size() == 3);
+        int first = awaitLeader(cluster);
+        cluster.end(first);
+        int second = awaitLeader(cluster);
+        assertThat(second).isNotEqualTo(first);
+        assertThat(cluster.log(second)).doesNotContain("lease has expired");
     }
 
     private static int awaitLeader(TestCluster cluster) {

@@ -60,7 +60,7 @@ class SshShellTest {
     }
 
     private Program.Result shell(int node, String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home(node), "-c", command);
+        return ShellCalls.run(Path.of(home(node)), command);
     }
 
     private String place(int node) throws IOException, InterruptedException {

@@ -1,26 +1,35 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Node processes that were started by {@code quorate demo}, three unless a configuration has others, and are ended with the test. */
+/**
+ * Node processes that {@code quorate demo} starts from a configuration of the test, and stops with it. There are three unless the test chooses
+ * otherwise.
+ */
 final class TestCluster implements AutoCloseable {
     private static final int NODES = 3;
 
-    /** Of this process alone: another one may run such tests at the same time. */
-    private static final String NETWORK = network(ProcessHandle.current().pid());
+    /** Long enough that a busy machine does not break the ring. A killed process is still noticed at once, by its closed port. */
+    private static final int TOKEN_MILLIS = 10_000;
 
     private final Program program = Program.ofDistribution();
     private final Path folder;
     private final List<Process> restarted = new ArrayList<>();
+    private final Map<Integer, Integer> skippedLog = new HashMap<>();
 
     private TestCluster(Path folder) {
         this.folder = folder;
@@ -28,62 +37,37 @@ final class TestCluster implements AutoCloseable {
 
     /** Returns when all are joined and quorate. */
     static TestCluster start(Path folder) throws IOException, InterruptedException {
-        var cluster = new TestCluster(folder);
-        cluster.startAll();
-        return cluster;
+        return start(folder, TOKEN_MILLIS);
     }
 
     /** Starts three nodes with this value of {@code --features}. */
     static TestCluster startWithFeatures(Path folder, String features) throws IOException, InterruptedException {
-        Requires.mount();
-        var cluster = new TestCluster(folder);
-        var result = cluster.program.run(
-                "demo", "--dir", folder.toString(), "--no-rest", "--features", features, "--detach");
-        assertThat(result.exitCode()).as(result.toString()).isZero();
-        return cluster;
+        return launch(folder, configuration(NODES, "udpu", TOKEN_MILLIS), "--no-rest", "--features", features);
     }
 
     /** Starts two nodes without mounts. */
     static TestCluster startTwo(Path folder) throws IOException, InterruptedException {
-        var cluster = new TestCluster(folder);
-        var result = cluster.program.run("demo", "--dir", folder.toString(), "--nodes", "2", "--no-mount", "--detach");
-        assertThat(result.exitCode()).as(result.toString()).isZero();
-        return cluster;
+        return launch(folder, configuration(2, "udpu", TOKEN_MILLIS), "--no-mount");
     }
 
     /** Starts three nodes that serve the REST API until they are restarted. */
     static TestCluster startWithRest(Path folder) throws IOException, InterruptedException {
-        Requires.mount();
-        var cluster = new TestCluster(folder);
-        var result = cluster.program.run("demo", "--dir", folder.toString(), "--detach");
-        assertThat(result.exitCode()).as(result.toString()).isZero();
-        return cluster;
+        return launch(folder, configuration(NODES, "udpu", TOKEN_MILLIS));
     }
 
     /** With knet. Each node serves metrics on port 9664 of its address. */
     static TestCluster startWithMetrics(Path folder) throws IOException, InterruptedException {
-        var cluster = new TestCluster(folder);
-        var result = cluster.program.run(
-                "demo",
-                "--dir",
-                folder.toString(),
-                "--no-rest",
-                "--no-mount",
-                "--transport=knet",
-                "--metrics",
-                "--detach");
-        assertThat(result.exitCode()).as(result.toString()).isZero();
-        return cluster;
+        return launch(folder, configuration(NODES, "knet", TOKEN_MILLIS), "--no-rest", "--no-mount", "--metrics");
     }
 
     /** Starts three nodes without a {@code token} setting, so that they use heartbeats. */
     static TestCluster startWithDefaultTimers(Path folder) throws IOException, InterruptedException {
-        return start(folder, ofDemo(0).replace("  token: 0\n", ""), new byte[0]);
+        return launch(folder, configuration(NODES, "udpu", 0).replace("    token: 0\n", ""), "--no-rest");
     }
 
-    /** With another token timeout than that of a demo. */
+    /** With another token timeout, for a test of timers. */
     static TestCluster start(Path folder, int tokenMillis) throws IOException, InterruptedException {
-        return start(folder, ofDemo(tokenMillis), new byte[0]);
+        return launch(folder, configuration(NODES, "udpu", tokenMillis), "--no-rest");
     }
 
     /**
@@ -93,15 +77,35 @@ final class TestCluster implements AutoCloseable {
      */
     static TestCluster start(Path folder, String configuration, byte[] key) throws IOException, InterruptedException {
         var cluster = new TestCluster(folder);
-        long nodes =
-                configuration.lines().filter(line -> line.contains("nodeid:")).count();
-        for (int node = 1; node <= nodes; node++) {
-            Files.createDirectories(cluster.configuration(node).getParent());
-            Files.writeString(cluster.configuration(node), configuration);
-            Files.write(cluster.configuration(node).resolveSibling("authkey"), key);
+        for (var file : writeConfiguration(folder, configuration)) {
+            Files.write(file.resolveSibling("authkey"), key);
         }
         cluster.startAll();
         return cluster;
+    }
+
+    private static TestCluster launch(Path folder, String configuration, String... options)
+            throws IOException, InterruptedException {
+        var cluster = new TestCluster(folder);
+        writeConfiguration(folder, configuration);
+        cluster.runDemo(options);
+        return cluster;
+    }
+
+    /** Prepares the directory of a demo with this many nodes and a generous token timeout. */
+    static void prepareDemo(Path folder, int nodes) throws IOException {
+        writeConfiguration(folder, configuration(nodes, "udpu", TOKEN_MILLIS));
+    }
+
+    private static List<Path> writeConfiguration(Path folder, String configuration) throws IOException {
+        var files = new ArrayList<Path>();
+        long nodes =
+                configuration.lines().filter(line -> line.contains("nodeid:")).count();
+        for (int node = 1; node <= nodes; node++) {
+            var etc = Files.createDirectories(folder.resolve("n" + node + "/etc"));
+            files.add(Files.writeString(etc.resolve("corosync.conf"), configuration));
+        }
+        return files;
     }
 
     /** To each node, beside its configuration, as an administrator copies it. */
@@ -115,44 +119,75 @@ final class TestCluster implements AutoCloseable {
         return home(node).resolve("etc/corosync.conf");
     }
 
+    /** Returns a node's log, from the last call of {@link #skipLogs}. */
     String log(int node) throws IOException {
-        return Files.readString(home(node).resolve("log/quorate.log"));
+        return Files.readString(home(node).resolve("log/quorate.log")).substring(skippedLog.getOrDefault(node, 0));
     }
 
-    private static String network(long pid) {
-        return "127." + (128 + pid / 200 % 100) + "." + pid % 200;
+    /** Hides what the nodes have logged so far, so that it cannot satisfy the next test. */
+    void skipLogs() throws IOException {
+        for (int node = 1; node <= NODES; node++) {
+            skippedLog.merge(node, log(node).length(), Integer::sum);
+        }
     }
 
-    private static String ofDemo(int tokenMillis) {
+    /** Returns the configuration of a demo. Its network is random, because other clusters run at the same time. */
+    private static String configuration(int nodes, String transport, int tokenMillis) {
+        var random = RandomGenerator.getDefault();
+        var network = "127." + random.nextInt(200, 250) + "." + random.nextInt(1, 255);
+        var nodelist = IntStream.rangeClosed(1, nodes)
+                .mapToObj(node -> """
+                            node {
+                                name: n%1$d
+                                nodeid: %1$d
+                                quorum_votes: 1
+                                ring0_addr: %2$s.%1$d
+                            }
+                        """.formatted(node, network))
+                .collect(Collectors.joining());
         return """
                 totem {
-                  version: 2
-                  cluster_name: patient
-                  transport: udpu
-                  token: %d
+                    version: 2
+                    cluster_name: demo
+                    config_version: 1
+                    transport: %s
+                    crypto_cipher: none
+                    crypto_hash: none
+                    token: %d
+                    seqno_unchanged_const: 1
                 }
                 nodelist {
                 %s}
                 quorum {
-                  provider: corosync_votequorum
+                    provider: corosync_votequorum
+                %s}
+                logging {
+                    to_stderr: no
+                    to_syslog: no
+                    timestamp: on
                 }
-                """.formatted(
-                        tokenMillis,
-                        IntStream.rangeClosed(1, NODES)
-                                .mapToObj(node -> """
-                                          node {
-                                            name: n%1$d
-                                            nodeid: %1$d
-                                            ring0_addr: %2$s.%1$d
-                                          }
-                                        """.formatted(node, NETWORK))
-                                .collect(Collectors.joining()));
+                """.formatted(transport, tokenMillis, nodelist, nodes == 2 ? "    two_node: 1\n" : "");
     }
 
     void startAll() throws IOException, InterruptedException {
-        Requires.mount();
-        var result = program.run("demo", "--dir", folder.toString(), "--no-rest", "--detach");
+        runDemo("--no-rest");
+    }
+
+    private void runDemo(String... options) throws IOException, InterruptedException {
+        if (!List.of(options).contains("--no-mount")) {
+            Requires.mount();
+        }
+        var arguments = new ArrayList<>(List.of("demo", "--dir", folder.toString(), "--detach"));
+        arguments.addAll(List.of(options));
+        var result = program.run(arguments.toArray(String[]::new));
+        if (result.output().contains("did not all join within")) {
+            throw new AssertionError(result.toString(), new TimeoutException());
+        }
         assertThat(result.exitCode()).as(result.toString()).isZero();
+    }
+
+    Path directory() {
+        return folder;
     }
 
     Path home(int node) {
@@ -168,7 +203,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     Program.Result shell(int node, String command) throws IOException, InterruptedException {
-        return program.run("shell", "--home", home(node).toString(), "-c", command);
+        return ShellCalls.run(home(node), command);
     }
 
     Program.Result pvecm(int node, String... words) throws IOException, InterruptedException {
@@ -179,7 +214,7 @@ final class TestCluster implements AutoCloseable {
 
     /** The value behind a label of {@code pvecm status}. */
     String status(int node, String label) throws IOException, InterruptedException {
-        return pvecm(node, "status")
+        return shell(node, "pvecm:status")
                 .output()
                 .lines()
                 .filter(line -> line.startsWith(label + ":"))
@@ -201,10 +236,12 @@ final class TestCluster implements AutoCloseable {
                 () -> status(node, "Total votes").equals(Integer.toString(count)));
     }
 
+    /** Fails with an assertion instead of a timeout, because the write may have been lost. */
     void awaitContent(int node, String name, String content) {
-        Await.until(
-                "n" + node + " has " + name,
-                () -> Files.readString(file(node, name)).equals(content));
+        assertThatNoException()
+                .isThrownBy(() -> Await.until(
+                        "n" + node + " has " + name,
+                        () -> Files.readString(file(node, name)).equals(content)));
     }
 
     /** The end without any goodbye. */
@@ -254,6 +291,27 @@ final class TestCluster implements AutoCloseable {
                         "n" + node,
                         "--mount",
                         mount(node).toString()));
+    }
+
+    boolean isRunning(int node) throws IOException {
+        return Files.exists(home(node).resolve("run/quorate.pid"))
+                && ProcessHandle.of(pid(node)).filter(ProcessHandle::isAlive).isPresent();
+    }
+
+    /** Returns the QEMU processes with this text among their arguments, such as the cluster's directory or a home. */
+    static List<ProcessHandle> guests(String argument) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                .filter(process -> process.info().commandLine().orElse("").contains(argument))
+                .toList();
+    }
+
+    /** Guests outlive their nodes. */
+    void killGuests() {
+        for (var guest : guests(folder + "/")) {
+            guest.destroyForcibly();
+            guest.onExit().join();
+        }
     }
 
     long pid(int node) throws IOException {

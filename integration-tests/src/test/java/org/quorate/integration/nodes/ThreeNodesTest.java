@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator of three nodes sees when files are written and nodes die. */
 @Tag("system")
+@Tag("safety")
+@SharesCluster
 class ThreeNodesTest {
     @TempDir
     static Path folder;
@@ -26,15 +27,8 @@ class ThreeNodesTest {
     private static TestCluster cluster;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = TestCluster.start(folder);
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        if (cluster != null) {
-            cluster.close();
-        }
+    static void start(TestCluster shared) {
+        cluster = shared;
     }
 
     /** Each test leaves all nodes running. The next one starts with full quorum and without the files of the last. */

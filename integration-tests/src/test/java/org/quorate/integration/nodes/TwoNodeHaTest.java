@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two real nodes with {@code two_node} and {@code wait_for_all: 0}, and no fence device. */
 @Tag("system")
+@Tag("safety")
 class TwoNodeHaTest {
     private static final int NETWORK = 88;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes meet with different copies: after a stalled store, after fencing, and as a newcomer. */
 @Tag("system")
+@Tag("safety")
 class WhichCopyWinsTest {
     private static final int NETWORK = 142;
 

@@ -43,13 +43,6 @@ class DebianPackagesTest {
     @Test
     void lintianFindsNoError() throws IOException {
         Requires.programs("lintian");
-        Command.of("../distribution/packaging/lint", built("quorate"), built("quorate-compat"), built("quorate-pve"))
-                .output();
-    }
-
-    @Test
-    void lintianFindsNoErrorInTheCompletePackages() throws IOException {
-        Requires.programs("lintian");
         Command.of(
                         "lintian",
                         "--no-cfg",

@@ -166,7 +166,7 @@ class ProceduresTest {
                             sleep 0.1
                         done
                         """)).toList();
-        for (int machine : Boolean.getBoolean("quorate.long") ? ALL : List.of(1)) {
+        for (int machine : ALL) {
             var before = machines.type(machine, "systemctl show -P MainPID quorate");
             machines.type(machine, "/opt/site/install-packages /share/next");
             assertThat(machines.type(machine, "systemctl show -P MainPID quorate"))

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,12 +29,12 @@ import org.quorate.integration.nodes.Await;
 
 /** Takes stand-in Proxmox VE hosts to {@code quorate-pve} and back, under writes and lock renewals. Each step builds on the last. */
 @Tag("system")
+@Tag("safety")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProxmoxHostTest {
     private static final String INSTALL = APT + "-o Dpkg::Use-Pty=0 install quorate-pve";
     private static final String REMOVE = APT + "-o Dpkg::Use-Pty=0 remove quorate-pve";
-    private static final boolean LONG = Boolean.getBoolean("quorate.long");
     private static final String RING = "pvecm status | grep 'Ring ID'";
 
     private ProxmoxHosts hosts;
@@ -97,12 +96,6 @@ class ProxmoxHostTest {
     @Order(1)
     void aRefusedInstallationChangesNothing() {
         assertRefused(INSTALL, "the watchdog is armed");
-        if (LONG) {
-            furtherReasonsAreRefused();
-        }
-    }
-
-    private void furtherReasonsAreRefused() {
         machines.type(1, STOP_HA);
 
         var setRelease = "sed -i '/^Package: pve-cluster$/,/^$/s/^Version: [0-9]*/Version: %d/' /var/lib/dpkg/status";
@@ -418,7 +411,7 @@ class ProxmoxHostTest {
     @Test
     @Order(19)
     void removalReturnsToTheOriginalsWithAllData() {
-        for (int host : LONG ? HOSTS : List.of(4)) {
+        for (int host : HOSTS) {
             hosts.withoutHa(host, REMOVE);
             hosts.assertRunsOriginals(host);
             hosts.awaitWorkload();

@@ -22,6 +22,7 @@ import org.quorate.plugin.kit.redfish.RedfishMock;
 
 /** Runs the commands of {@code docs/guide/two-node.md} on two machines with the packages. */
 @Tag("system")
+@Tag("safety")
 class TwoNodeGuideTest {
     private static final List<Integer> BOTH = List.of(1, 2);
     private static final String OCF = "/usr/lib/ocf";

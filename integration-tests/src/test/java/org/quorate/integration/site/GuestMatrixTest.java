@@ -9,6 +9,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Takes the rows of {@link Hardware#MATRIX} through an {@link Ordeal}, on one site for each release. */
 @Tag("system")
+@Tag("safety")
 @Tag("soak")
 class GuestMatrixTest {
     @Test

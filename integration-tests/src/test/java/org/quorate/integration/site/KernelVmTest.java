@@ -13,6 +13,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Runs a node with an HA guest under KVM through a power cut and a watchdog reset. One test, because a node's start takes minutes. */
 @Tag("system")
+@Tag("safety")
 @Tag("soak")
 class KernelVmTest {
     private static final int LEASE_SECONDS = 300;

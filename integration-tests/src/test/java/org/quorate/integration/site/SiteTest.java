@@ -21,6 +21,7 @@ import org.quorate.integration.packages.Debian;
 
 /** Shows each part of the reference site, and that its faults take effect. */
 @Tag("system")
+@Tag("safety")
 class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCases, ProtectionCases, UnitNameCases {
     /** The exit code of {@code timeout}. */
     private static final int TIMED_OUT = 124;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses thin and thick logical volumes with a real device-mapper. One test, because a node's start takes minutes. */
 @Tag("system")
+@Tag("safety")
 @Tag("soak")
 class ThinPoolTest {
     /** Fills all extents with the data of "deleted volumes", and creates a pool with one disk. */

@@ -3,10 +3,9 @@ package org.quorate.integration.surface;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.quorate.shell.wire.FrameType;
+import org.quorate.integration.nodes.ShellCalls;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.ShellSocket;
 
@@ -16,27 +15,8 @@ record ShellClient(Path home) {
         var output = new ByteArrayOutputStream();
         var errors = new ByteArrayOutputStream();
         try (var channel = ShellSocket.connect(home.resolve("run"))) {
-            channel.write(Hello.command(command).frame());
-            try {
-                var bytes = input.getBytes(UTF_8);
-                if (bytes.length > 0) {
-                    channel.write(FrameType.STDIN, bytes, 0, bytes.length);
-                }
-                channel.write(FrameType.STDIN, bytes, 0, 0);
-            } catch (IOException _) {
-                // The command has finished without reading its input; the reply can still be read.
-            }
-            while (true) {
-                var frame = channel.read().orElseThrow(() -> new EOFException("the node closed the session"));
-                switch (frame.type()) {
-                    case STDOUT -> output.write(frame.payload());
-                    case STDERR -> errors.write(frame.payload());
-                    case EXIT -> {
-                        return new Reply(frame.reader().getInt(), output.toString(UTF_8), errors.toString(UTF_8));
-                    }
-                    case HELLO, STDIN, WINDOW -> throw new IOException("unexpected frame " + frame.type());
-                }
-            }
+            int status = ShellCalls.exchange(channel, Hello.command(command), input, output, errors);
+            return new Reply(status, output.toString(UTF_8), errors.toString(UTF_8));
         }
     }
 
