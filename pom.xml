@@ -24,15 +24,15 @@
     <module>integration-tests/examples/transport</module>
     <module>integration-tests/examples/rest</module>
     <module>integration-tests/examples/group-probe</module>
+    <module>integration-tests/runner</module>
     <module>integration-tests</module>
   </modules>
 
   <properties>
-    <!-- JUnit tags. The profiles "full", "system" and "extended" select the other tests (docs/contributing.md). -->
+    <!-- JUnit tags. The profiles "full" and "system" select the other tests (docs/contributing.md). -->
     <tests.included />
-    <tests.excluded>slow,system,extended</tests.excluded>
+    <tests.excluded>slow,system</tests.excluded>
     <tests.suffix />
-    <quorate.long>false</quorate.long>
     <!-- With false the resolver writes -runbundles into the bndrun files. -->
     <resolve.failOnChanges>true</resolve.failOnChanges>
     <!-- The release in cnf/baseline with which the API of each bundle is compared. -->
@@ -65,7 +65,11 @@
     <assertj.version>3.27.7</assertj.version>
     <!-- Most tests are over before the second compiler pays. Modules whose tests compute for long set 4. -->
     <tests.compiler.level>1</tests.compiler.level>
-    <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <tests.jvm.options />
+    <!-- A failed test keeps its temporary directory. -->
+    <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS ${tests.jvm.options}</argLine>
+    <!-- QUORATE_JAVA_OPTS for the nodes that a module's tests start. -->
+    <tests.node.options />
   </properties>
 
   <dependencyManagement>
@@ -643,9 +647,6 @@
             <enableAssertions>true</enableAssertions>
             <groups>${tests.included}</groups>
             <reportNameSuffix>${tests.suffix}</reportNameSuffix>
-            <systemPropertyVariables>
-              <quorate.long>${quorate.long}</quorate.long>
-            </systemPropertyVariables>
             <excludedGroups>${tests.excluded}</excludedGroups>
           </configuration>
         </plugin>
@@ -780,7 +781,7 @@
       <!-- Adds the slow tests, the format check, Error Prone and NullAway. -->
       <id>full</id>
       <properties>
-        <tests.excluded>system,extended</tests.excluded>
+        <tests.excluded>system</tests.excluded>
       </properties>
       <build>
         <plugins>
@@ -858,26 +859,44 @@
       <id>system</id>
       <properties>
         <tests.included>system</tests.included>
-        <tests.excluded>extended</tests.excluded>
+        <tests.excluded>soak</tests.excluded>
         <tests.suffix>system</tests.suffix>
         <testing.skip>true</testing.skip>
       </properties>
     </profile>
     <profile>
-      <!-- Runs all tests at full length, and the soak tests. -->
-      <id>extended</id>
-      <activation>
-        <property>
-          <name>quorate.long</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <quorate.long>true</quorate.long>
-        <tests.included />
-        <tests.excluded />
-        <tests.compiler.level>4</tests.compiler.level>
-      </properties>
+      <!-- Describes each module's test JVM in target/test-jvm, so that .ci/run can start single classes without Maven. -->
+      <id>test-jvm</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-jvm</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>printf</executable>
+                  <classpathScope>test</classpathScope>
+                  <outputFile>${project.build.directory}/test-jvm</outputFile>
+                  <arguments>
+                    <argument>java=%s\noptions=%s\nrepository=%s\nclasspath=%s\n%s\n</argument>
+                    <argument>${java.home}/bin/java</argument>
+                    <argument>${argLine}</argument>
+                    <argument>${settings.localRepository}</argument>
+                    <classpath/>
+                    <argument>node_options=${tests.node.options}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -163,8 +163,8 @@
   </dependencies>
 
   <properties>
-    <!-- Rings with real corosync nodes: most of the time they wait, for timeouts or for nothing to happen. -->
-    <tests.waiting>org/quorate/integration/corosync/*Test.java</tests.waiting>
+    <!-- Short-lived nodes need less CPU time without C2 and with a larger heap. The reference site keeps the shipped heap size. -->
+    <tests.node.options>-XX:TieredStopAtLevel=1 -Xms128m -Xmn64m -Dquorate.syslog.socket=no-syslog</tests.node.options>
   </properties>
 
   <build>
@@ -197,14 +197,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <!-- Starts with the long classes in sdk and packages, and ends with the short ones in layers, so both forks stay busy. -->
-          <runOrder>reversealphabetical</runOrder>
-          <excludes>
-            <exclude>${tests.waiting}</exclude>
-          </excludes>
-          <!-- Short-lived nodes need less CPU time without C2 and with a larger heap. The reference site keeps the shipped heap size. -->
           <environmentVariables>
-            <QUORATE_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Xms128m -Xmn64m -Dquorate.syslog.socket=no-syslog</QUORATE_JAVA_OPTS>
+            <QUORATE_JAVA_OPTS>${tests.node.options}</QUORATE_JAVA_OPTS>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -227,41 +221,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- With -Dtest the first run has all that is asked for. -->
-      <id>all-tests</id>
-      <activation>
-        <property>
-          <name>!test</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>waiting</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>3</forkCount>
-                  <!-- By chance the longest are nearly first. -->
-                  <runOrder>reversealphabetical</runOrder>
-                  <includes>
-                    <include>${tests.waiting}</include>
-                  </includes>
-                  <excludes combine.self="override"/>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -11,6 +11,10 @@
   <artifactId>org.quorate.clusterfs.fuse</artifactId>
   <name>Quorate :: cluster file system :: FUSE mount</name>
 
+  <properties>
+    <tests.jvm.options>-Djava.util.logging.config.file=src/test/resources/logging.properties</tests.jvm.options>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
@@ -26,18 +30,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,8 +13,6 @@
 
   <properties>
     <tests.compiler.level>4</tests.compiler.level>
-    <!-- The rest of the build waits for these tests. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
