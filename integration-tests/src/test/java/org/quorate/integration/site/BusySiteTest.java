@@ -12,12 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.packages.Containers.Job;
 
-/** Saturates all processors of this machine for two minutes, or ten with {@code quorate.long}; {@code quorate.busy.seconds} overrides that. */
+/** Saturates all processors of this machine for ten minutes, or for as long as the property {@code quorate.busy.seconds} says. */
 @Tag("system")
 @Tag("alone")
 class BusySiteTest implements ProtectionCases {
-    private static final int SECONDS =
-            Integer.getInteger("quorate.busy.seconds", Boolean.getBoolean("quorate.long") ? 600 : 120);
+    private static final int SECONDS = Integer.getInteger("quorate.busy.seconds", 600);
     private static final int ROUND_SECONDS = 30;
 
     /** Writes once a second for one round, and fails with the first write that does. */
