@@ -111,8 +111,10 @@ class Pool:
             return False
         if self.now() > self.cutoff:
             return False
+        # The units of one class would bind the same addresses.
+        busy = {unit.name for job in self.running for unit in job.units}
         batch: list[tuple[Unit, Group]] = []
-        for unit, group in self.queue:
+        for unit, group in (entry for entry in self.queue if entry[0].name not in busy):
             if batch and (group is not batch[0][1] or unit.batch != batch[0][0].batch):
                 continue
             if (

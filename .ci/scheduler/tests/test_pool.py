@@ -67,6 +67,10 @@ class PoolTest(unittest.TestCase):
     def names(self):
         return ' '.join(name for name, _ in self.starts)
 
+    def test_two_units_of_one_class_never_run_together(self):
+        self.run_pool(Group('core', [unit('A', CORE)], True), Group('turn', [unit('A'), unit('B')]))
+        self.assertEqual(self.names(), 'A B A')
+
     def test_what_does_not_fit_is_listed_and_is_no_failure(self):
         succeeded, output = self.run_pool(Group('turn', [unit(name) for name in 'ABCDEF']), deadline=250)
         self.assertTrue(succeeded)

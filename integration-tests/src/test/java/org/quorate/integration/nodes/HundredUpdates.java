@@ -1,6 +1,8 @@
 package org.quorate.integration.nodes;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Each subclass checks a third of the bundles, because all of them do not fit into one turn of the CI rotation. */
 abstract class HundredUpdates extends LeakChecks {
@@ -16,7 +18,8 @@ abstract class HundredUpdates extends LeakChecks {
     }
 
     @Test
-    void aHundredUpdatesOfEachBundleLeaveNoClassLoaderThreadOrHeap() throws Exception {
+    void aHundredUpdatesOfEachBundleLeaveNoClassLoaderThreadOrHeap(@TempDir Path directory) throws Exception {
+        startNode(directory, 10 + part);
         var bundles = swappable().stream().sorted().toList();
         for (int i = part - 1; i < bundles.size(); i += PARTS) {
             var bundle = bundles.get(i);

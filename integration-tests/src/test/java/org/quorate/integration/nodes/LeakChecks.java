@@ -11,12 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a plugin that updates bundles and measures what remains. {@code -Dleak.bundles=A,B} selects the bundles. */
 abstract class LeakChecks {
-    static final String CONFIGURATION = """
+    private static final String CONFIGURATION = """
             totem {
               version: 2
               cluster_name: leaks
@@ -26,7 +24,7 @@ abstract class LeakChecks {
               node {
                 name: n1
                 nodeid: 1
-                ring0_addr: 127.91.135.1
+                ring0_addr: 127.91.135.%d
               }
             }
             quorum {
@@ -53,11 +51,15 @@ abstract class LeakChecks {
 
     record Usage(String oldLoaders, List<String> threads, long heapBytes) {}
 
-    @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
+    /** Classes run side by side, so each node needs another {@code host}, the last byte of its address. */
+    static String configuration(int host) {
+        return CONFIGURATION.formatted(host);
+    }
+
+    static void startNode(Path directory, int host) throws Exception {
         TestPlugin.of("com.example.leaks", "1.0.0", LeakProbe.class)
                 .write(Files.createDirectories(directory.resolve("home/deploy")).resolve("probe.jar"));
-        node = LoneNode.start(directory, CONFIGURATION);
+        node = LoneNode.start(directory, configuration(host));
         Await.until(
                 "the node accepts writes",
                 () -> node.shell("leak:settle; " + COMMANDS).exitCode() == 0);

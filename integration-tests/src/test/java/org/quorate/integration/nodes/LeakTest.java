@@ -8,6 +8,7 @@ import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class LeakTest extends LeakChecks {
     private static final String PASSWORD = "a long secret";
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        startNode(directory, 1);
+    }
 
     @Test
     void threeUpdatesOfEachBundleLeaveNoClassLoaderOrThread() throws Exception {
@@ -51,7 +57,7 @@ class LeakTest extends LeakChecks {
         TestPlugin.of("com.example.leaks", "1.0.0", LeakProbe.class).write(deploy.resolve("probe.jar"));
         var plugin = "com.example.rest";
         TestPlugin.of(plugin, "1.0.0", FaultyResource.class).write(deploy.resolve("rest.jar"));
-        try (var server = LoneNode.start(directory, CONFIGURATION.replace("135.1", "135.2"), "--rest", "127.0.0.1:0")) {
+        try (var server = LoneNode.start(directory, configuration(2), "--rest", "127.0.0.1:0")) {
             Await.until("the API listens", () -> server.shell("rest:port").exitCode() == 0);
             var password = Files.writeString(directory.resolve("password"), PASSWORD + "\n")
                     .toFile();
