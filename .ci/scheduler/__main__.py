@@ -19,7 +19,7 @@ from .pool import Pool
 from .results import Journal, Result
 from .selection import Selection
 from .summary import print_summary
-from .times import TIMES_FILE, Cost
+from .times import MAX_UNIT_SECONDS, TIMES_FILE, Cost
 from .units import CONSOLE_TESTS, CORE, LINTERS, Unit, divide
 
 # A run of some tests has its own directory, so that it does not replace the results of a run that will be resumed.
@@ -140,7 +140,9 @@ class Run:
         times = self.times.updated(units, measured, prune=built == self.selection.modules)
         times.write(TIMES_FILE)
         print(f'{TIMES_FILE} has {len(times.costs)} units, and the rotation has {len(times.cycle(0))} turns.')
-        return 0
+        for key in times.too_long():
+            print(f'{key} takes more than {MAX_UNIT_SECONDS} s, and would never run on a new machine; split it.')
+        return 1 if times.too_long() else 0
 
     def run(self) -> int:
         options = self.options

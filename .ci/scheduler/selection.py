@@ -45,7 +45,7 @@ class Selection:
         for name in self.options.names:
             suffix = '/' + name.partition('#')[0].replace('.', '/') + '.java'
             found = [path for path in tests if name in self.subjects.of(path) or path.endswith(suffix)]
-            found += [unit.source for unit in CONSOLE_TESTS if unit.name == name]
+            found += [unit.source for unit in CONSOLE_TESTS if unit.is_named(name)]
             if not found and name != 'lint' or name.endswith('#'):
                 raise UsageError(
                     f"'{name}' is neither a test nor a subject; "
@@ -127,7 +127,7 @@ class Selection:
             found = [unit_of(method.name, [method]) for method in matching]
         else:
             classes = {method.class_name for method in matching}
-            found = [unit for unit in units if unit.class_name in classes or unit.name == name]
+            found = [unit for unit in units if unit.class_name in classes or unit.is_named(name)]
         if not found:
             raise UsageError(f'there is no test {name}; correct the name')
         return found

@@ -10,6 +10,8 @@ from .units import FAST, Unit
 
 # The sum of the times in one turn. Two processors need 15 minutes for it, which a new machine has after the core.
 TURN_SECONDS = 1800
+# A longer unit of the rotation would not fit into that time.
+MAX_UNIT_SECONDS = 840
 TIMES_FILE = Path('.ci/times')
 HEADER = '''\
 # Written by ".ci/run --record". The scheduler orders the tests by these figures.
@@ -72,6 +74,9 @@ class Times:
         turns = sorted(set(self.turns.values()))
         start = number % len(turns) if turns else 0
         return turns[start:] + turns[:start]
+
+    def too_long(self) -> list[str]:
+        return sorted(key for key in self.turns if self.costs[key].seconds > MAX_UNIT_SECONDS)
 
     def updated(self, units: Iterable[Unit], measured: Mapping[str, Cost], prune: bool = True) -> 'Times':
         """Merges measurements, and can drop other units than these. A unit keeps its turn unless that overflows."""

@@ -42,6 +42,10 @@ class Unit:
     def key(self) -> str:
         return self.name if self.tier == ROTATION else f'{self.name}:{self.tier}'
 
+    def is_named(self, name: str) -> bool:
+        """The name without a suffix such as "-1" selects all shards."""
+        return name in (self.name, self.name.partition('-')[0])
+
     @property
     def batch(self) -> str:
         """Units with the same value run in one JVM: to share a cluster, or because its start would dominate."""
@@ -51,6 +55,17 @@ class Unit:
 
 
 NPM = ('npm', 'run', '--silent')
+# As one unit, the browser tests would take longer than a slow machine has left after the core.
+BROWSER_SHARDS = 3
+
+
+def browser_shard(number: int) -> Unit:
+    report = f'target/test-reports/TEST-browser-{number}.xml'
+    command = (*NPM, 'test:browser', '--', f'--shard={number}/{BROWSER_SHARDS}', f'--outputFile.junit={report}')
+    source, tags = f'{CONSOLE}/src/test/browser/', frozenset({'system'})
+    return Unit(f'console.browser-{number}', ROTATION, CONSOLE, source, tags, command=command, report=report)
+
+
 LINTERS = (
     Unit('lint.scripts', CORE, '.', '.ci/lint-scripts', command=('.ci/lint-scripts',)),
     Unit('lint.console', CORE, CONSOLE, f'{CONSOLE}/package.json', command=(*NPM, 'check')),
@@ -64,15 +79,7 @@ CONSOLE_TESTS = (
         command=(*NPM, 'test'),
         report='target/test-reports/TEST-console.xml',
     ),
-    Unit(
-        'console.browser',
-        ROTATION,
-        CONSOLE,
-        f'{CONSOLE}/src/test/browser/',
-        frozenset({'system'}),
-        command=(*NPM, 'test:browser'),
-        report='target/test-reports/TEST-browser.xml',
-    ),
+    *map(browser_shard, range(1, BROWSER_SHARDS + 1)),
 )
 
 

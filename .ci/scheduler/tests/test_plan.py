@@ -6,8 +6,8 @@ from scheduler import UsageError
 from scheduler.files import rotation_number
 from scheduler.plan import core_and_rotation
 from scheduler.subjects import Subjects
-from scheduler.times import TURN_SECONDS, Cost, Times
-from scheduler.units import CORE, FAST, ROTATION, SOAK, Core, Method, divide
+from scheduler.times import MAX_UNIT_SECONDS, TURN_SECONDS, Cost, Times
+from scheduler.units import CONSOLE_TESTS, CORE, FAST, ROTATION, SOAK, Core, Method, divide
 
 from .fixtures import recorded, unit
 
@@ -53,6 +53,18 @@ class RotationTest(unittest.TestCase):
         new = unit('A')
         times = TIMES.updated([*UNITS, new], {new.key: Cost(10, 10, 0)})
         self.assertEqual(times.turns, {**TIMES.turns, new.key: 6})
+
+    def test_only_a_unit_of_the_rotation_can_be_too_long(self):
+        units = [unit('Long'), unit('Fits'), unit('Kernel', SOAK)]
+        measured = {each.key: Cost(MAX_UNIT_SECONDS + (each.name != 'Fits'), 1, 0) for each in units}
+        self.assertEqual(TIMES.updated(units, measured).too_long(), ['Long'])
+
+    def test_a_name_selects_all_shards_of_the_browser_tests_or_one(self):
+        def named(name):
+            return [each.name for each in CONSOLE_TESTS if each.is_named(name)]
+
+        self.assertEqual(named('console.browser'), ['console.browser-1', 'console.browser-2', 'console.browser-3'])
+        self.assertEqual(named('console.browser-2'), ['console.browser-2'])
 
     def test_a_turn_that_overflows_passes_units_on(self):
         times = TIMES.updated(UNITS[:PER_TURN], {UNITS[3].key: Cost(TURN_SECONDS, 1, 0)})

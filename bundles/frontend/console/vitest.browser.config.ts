@@ -13,6 +13,8 @@ export default defineConfig({
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000, interval: 200 } },
-    reporters: ['verbose', ['junit', { outputFile: 'target/test-reports/TEST-browser.xml' }]],
+    reporters: ['verbose', 'junit'],
+    // Not an option of the reporter, which --outputFile could not override.
+    outputFile: { junit: 'target/test-reports/TEST-browser.xml' },
   },
 });

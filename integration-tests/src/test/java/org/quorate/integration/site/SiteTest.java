@@ -5,57 +5,22 @@ import static org.quorate.integration.site.Network.LINK0;
 import static org.quorate.integration.site.Network.LINK1;
 import static org.quorate.integration.site.Network.MANAGEMENT;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.packages.Debian;
 
 /** Shows each part of the reference site, and that its faults take effect. */
 @Tag("system")
 @Tag("safety")
-class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCases, ProtectionCases, UnitNameCases {
+class SiteTest extends OnSite implements DoctorCases, ManagementNetworkCases, PamCases, ProtectionCases, UnitNameCases {
     /** The exit code of {@code timeout}. */
     private static final int TIMED_OUT = 124;
 
     /** Counts the node's threads in {@code clock_nanosleep}, where a delayed fsync waits. The JVM's idle threads use other calls. */
     private static final String SLEEPING_THREADS =
             "grep -ls '^230 ' /proc/$(systemctl show -P MainPID quorate)/task/*/syscall | wc -l";
-
-    @AutoClose
-    @SuppressWarnings("NullAway.Init")
-    private static Site site;
-
-    private final Node n1 = site.node(1);
-    private final Node n2 = site.node(2);
-    private final Node n3 = site.node(3);
-
-    @RegisterExtension
-    final AfterTestExecutionCallback journals =
-            context -> context.getExecutionException().ifPresent(_ -> site.printJournals());
-
-    @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        site = Site.start(directory);
-    }
-
-    @Override
-    public Site site() {
-        return site;
-    }
-
-    @AfterEach
-    void recover() {
-        site.recover();
-    }
 
     @Test
     void packagedNodesReturnAfterAShutdownAndAPowerCut() {
@@ -181,44 +146,6 @@ class SiteTest implements BootCases, DoctorCases, ManagementNetworkCases, PamCas
         n1.awaitVotes(2);
         faults.heal();
         n1.awaitVotes(3);
-    }
-
-    /** {@link SickNodeTest} has further causes, and HA services on the healthy nodes. */
-    @Test
-    void aNodeThatLosesLargePacketsIsQuarantinedWhileAnotherWrites() {
-        var writer = n1.start("/opt/site/write-load /share/writes");
-        try {
-            n3.faults().dropAbove(300, LINK0, LINK1);
-
-            n2.await("quorate doctor", "n3 is quarantined: large packets to or from it are lost.*check the MTU");
-            n1.awaitVotes(2);
-            var before = n1.run("wc -l </share/writes").strip();
-            n1.await("test $(wc -l </share/writes) -gt $((%s + 100)); echo written".formatted(before), "^written");
-        } finally {
-            n1.run("touch /share/writes.stop");
-        }
-        writer.output();
-
-        n3.faults().heal();
-        n1.awaitVotes(3);
-        n1.await("quorate timeline --type member.released", "the quarantine of n3 has ended");
-    }
-
-    /** {@link GuestMatrixTest} does the same with other hardware, and adds backup, cloning and an interrupted migration. */
-    @Test
-    void theWizardsGuestSurvivesMigrationReplicationAndFailoverAndDetectsACorruptBlock() {
-        new Ordeal(site, List.of(Hardware.wizard(Debian.selected()))).run(false);
-        assertThat(n2.run("qm config 100"))
-                .contains("cpu: x86-64-v2-AES", "scsihw: virtio-scsi-single", "firewall=1", "media=cdrom")
-                .containsPattern("scsi0: .*iothread=1.*\nscsi1: .*iothread=1");
-
-        n2.run(
-                "printf corrupt | dd of=$(pvesm path local-dir:100/vm-100-disk-1.raw) bs=1 conv=notrunc,fsync seek=$(((48 << 20) + 7 * 4096 + 99))");
-        var corrupted = new Guest(site, 100).awaitProgress();
-        assertThat(corrupted.errors()).isOne();
-        assertThat(corrupted.messages()).singleElement().asString().contains("block 7 ", "is corrupt");
-        n2.run("rm /etc/pve/ha/{rules,fence}.cfg; ha-manager remove vm:100; pvesr delete 100-0 --force");
-        n2.await("qm shutdown 100; qm status 100", "stopped");
     }
 
     /** Returns whether n1 gets a reply to an IP packet of this size. */
