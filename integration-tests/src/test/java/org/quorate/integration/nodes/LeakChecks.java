@@ -47,6 +47,7 @@ abstract class LeakChecks {
     private static final List<String> ON_DEMAND =
             List.of("quorate-clusterfs-checkpoint", "quorate-events-writer", "quorate-ring-id");
 
+    @SuppressWarnings("NullAway.Init")
     static LoneNode node;
 
     record Usage(String oldLoaders, List<String> threads, long heapBytes) {}
