@@ -104,6 +104,8 @@ class KnetEncryptionTest extends KnetCheckpoints {
     @Test
     void checkpoint16ALinkIsAddedThenTheOldOneRemovedThenTheKeyChangedByACorosyncNode() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
+            // corosync changes its key without waiting for the others, so the token rests until each has loaded it.
+            cluster.configure(cluster.configuration().withGenerousToken());
             cluster.whole();
             long rings = cluster.ours().counter("operational_entered");
             try (var tour = new Tour(cluster.joinAll("reload"))) {
@@ -111,6 +113,13 @@ class KnetEncryptionTest extends KnetCheckpoints {
                 tour.allSend(1000, 1000);
                 reload(cluster, cluster.configuration().withLinks(List.of(0, 1)));
                 Await.until("both links are up everywhere", () -> allConnected(cluster) && isLinked(cluster, 1));
+                for (var real : cluster.real()) {
+                    Await.until(
+                            "node " + real.id() + " can do without link 0",
+                            () -> real.ask("corosync-cfgtool", "-s")
+                                    .output()
+                                    .matches("(?s)(?!.*disconnected).*LINK ID 1.*"));
+                }
                 tour.assertSame(3000);
 
                 tour.allSend(1000, 1000);
