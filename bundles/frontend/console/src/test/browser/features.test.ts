@@ -1,5 +1,6 @@
 /** Nodes of their own that run only some features. */
 
+import type { Route } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { expectNoFailure, visitAll } from './support/pages';
 import { standalone } from './support/standalone';
@@ -22,7 +23,13 @@ test.for([
   await tab.sees('The feature timeseries is not running');
   expect(await tab.main.getByRole('status', { name: 'Verdict' }).innerText()).not.toContain('cannot read');
 
+  // Whichever request of the page is answered first, the page offers nothing and explains the cause once.
+  const delayed: Route[] = [];
+  await tab.page.route('**/cluster/fence/limit', (route) => void delayed.push(route), { times: 1 });
   await tab.go('datacenter/fencing');
+  await expect.poll(() => delayed.length).toBe(1);
+  expect(await tab.page.locator('#page button, #page h2').count()).toBe(0);
+  await delayed[0]?.continue();
   await tab.sees('The feature fencing is not running');
   expect(await tab.main.locator('.notice').allInnerTexts()).toEqual([expect.stringContaining(remedy)]);
   expect(await tab.page.locator('#page button').count()).toBe(0);

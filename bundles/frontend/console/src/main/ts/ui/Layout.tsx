@@ -80,6 +80,14 @@ export function Loaded<T>({ query, children }: { query: Query<T>; children: (dat
   );
 }
 
+/** What replaces a whole page while its feature is not known to run, or undefined if the page can be shown. */
+export function featurePlaceholder({ data, error }: Query<unknown>): VNode | undefined {
+  if (error?.featureAbsent) {
+    return <Absent error={error} />;
+  }
+  return data === undefined && !error ? <Loading /> : undefined;
+}
+
 export function Loading(): VNode {
   return (
     <p class="quiet" aria-busy="true">

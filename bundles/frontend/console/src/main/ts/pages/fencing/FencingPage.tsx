@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
 import { parameter } from '../../frame/router';
-import { Absent, Failure } from '../../ui/Layout';
+import { Failure, featurePlaceholder } from '../../ui/Layout';
 import { Devices } from './Devices';
 import { History, LimitSection, type Limit } from './History';
 import { Nodes } from './Nodes';
@@ -16,8 +16,9 @@ export default function FencingPage(): VNode {
   const pending = useQuery<Change>(PENDING);
   const limit = useQuery<Limit>('cluster/fence/limit');
   const editsText = parameter('view') === 'text' && !denial(ROOT_EQUIVALENT);
-  if (limit.error?.featureAbsent) {
-    return <Absent error={limit.error} />;
+  const placeholder = featurePlaceholder(limit);
+  if (placeholder) {
+    return placeholder;
   }
   return (
     <>

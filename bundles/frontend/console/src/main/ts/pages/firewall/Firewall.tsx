@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useQuery } from '../../api/query';
 import { denial, ROOT_EQUIVALENT } from '../../api/rights';
 import type { Reply } from '../../api/routes';
-import { Absent, Columns, Facts, Section } from '../../ui/Layout';
+import { Columns, Facts, featurePlaceholder, Section } from '../../ui/Layout';
 import { Notice } from '../../ui/Status';
 import { fileLink } from '../files/files';
 import { Options } from './Options';
@@ -57,9 +57,9 @@ function Definitions({ scope: { kind, route, file } }: { scope: Scope }): VNode 
 
 /** The page of one firewall file. The children show what is enforced. */
 export function Firewall({ scope, children }: { scope: Scope; children: ComponentChildren }): VNode {
-  const { error } = useQuery(`${scope.route}/rules`);
-  if (error?.featureAbsent) {
-    return <Absent error={error} />;
+  const placeholder = featurePlaceholder(useQuery(`${scope.route}/rules`));
+  if (placeholder) {
+    return placeholder;
   }
   return (
     <>

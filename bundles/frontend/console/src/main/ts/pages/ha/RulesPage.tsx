@@ -5,7 +5,7 @@ import { useQuery } from '../../api/query';
 import { useNodes } from '../../api/resources';
 import type { ItemOf } from '../../api/routes';
 import { Action } from '../../ui/Action';
-import { Absent, Loaded, Section } from '../../ui/Layout';
+import { featurePlaceholder, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { changes, optionsFrom, valuesOf, type Field, type Values } from '../../ui/fields';
@@ -224,9 +224,9 @@ function Entries({ kind }: { kind: Kind }): VNode {
 }
 
 export default function RulesPage(): VNode {
-  const { error } = useQuery('cluster/ha/rules');
-  if (error?.featureAbsent) {
-    return <Absent error={error} />;
+  const placeholder = featurePlaceholder(useQuery('cluster/ha/rules'));
+  if (placeholder) {
+    return placeholder;
   }
   return (
     <>

@@ -5,7 +5,7 @@ import { ROOT_EQUIVALENT } from '../../api/rights';
 import { requestTo } from '../../api/routes';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
-import { Absent, Loaded, Section } from '../../ui/Layout';
+import { featurePlaceholder, Loaded, Section } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { Install } from './Install';
@@ -60,8 +60,9 @@ function PluginSection({ plugin: { name, rows, tone, verdict, rolledOut } }: { p
 
 export default function Plugins(): VNode {
   const query = useQuery<PluginRow[]>('cluster/plugins', { seconds: 5 });
-  if (query.error?.featureAbsent) {
-    return <Absent error={query.error} />;
+  const placeholder = featurePlaceholder(query);
+  if (placeholder) {
+    return placeholder;
   }
   return (
     <>
