@@ -104,8 +104,6 @@ class KnetEncryptionTest extends KnetCheckpoints {
     @Test
     void checkpoint16ALinkIsAddedThenTheOldOneRemovedThenTheKeyChangedByACorosyncNode() throws IOException {
         try (var cluster = cluster(ENCRYPTED, 1)) {
-            // corosync changes its key without waiting for the others, so the token rests until each has loaded it.
-            cluster.configure(cluster.configuration().withGenerousToken());
             cluster.whole();
             long rings = cluster.ours().counter("operational_entered");
             try (var tour = new Tour(cluster.joinAll("reload"))) {
