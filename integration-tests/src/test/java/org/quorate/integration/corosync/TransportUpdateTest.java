@@ -21,6 +21,9 @@ class TransportUpdateTest {
     private static final String BUNDLE = "org.quorate.transport.knet";
     private static final int NODES = 3;
 
+    /** Corosync's default. The test checks that an update does not interrupt the ring for this long. */
+    private static final int TOKEN_MILLIS = 3000;
+
     private static final int MESSAGES = 500;
     private static final int SIZE_BYTES = 2000;
     private static final int KEY_BYTES = 256;
@@ -38,7 +41,7 @@ class TransportUpdateTest {
         var newer = NewerBundle.of(BUNDLE, folder.resolve("newer.jar"));
         try (var cluster = new EngineCluster(folder, Collections.nCopies(NODES, EngineCluster.Engine.TOTEM))) {
             cluster.configure(
-                    Configuration.of(cluster.network()).withTotem(totem(), 1).withGenerousToken());
+                    Configuration.of(cluster.network()).withTotem(totem(), 1).withToken(TOKEN_MILLIS));
             cluster.whole();
             var refused = cluster.node(1).shell("bundle:update " + BUNDLE + " /nowhere.jar");
             assertThat(refused.exitCode()).isOne();
