@@ -73,7 +73,7 @@ class Job:
             environment.update(
                 QUORATE_DEMO=str(self.temporary / 'demo'),
                 QUORATE_TIMEOUT_MS='120000',
-                QUORATE_JAVA_OPTS=f'{BROWSER_NODE_OPTIONS} {self.crash_option()}',
+                QUORATE_JAVA_OPTS=' '.join([BROWSER_NODE_OPTIONS, *self.crash_options()]),
             )
         return list(unit.command)
 
@@ -81,13 +81,13 @@ class Job:
         jvm = test_jvm(self.units[0].module)
         environment['JAVA_HOME'] = str(Path(jvm['java']).parent.parent)
         if jvm['node_options']:
-            environment['QUORATE_JAVA_OPTS'] = f"{jvm['node_options']} {self.crash_option()}"
+            environment['QUORATE_JAVA_OPTS'] = ' '.join([jvm['node_options'], *self.crash_options()])
         return [
             jvm['java'],
             *shlex.split(jvm['options']),
             *(['-XX:TieredStopAtLevel=4'] if '-Dquorate.long=true' in properties else []),
             '-ea',
-            self.crash_option(),
+            *self.crash_options(),
             *properties,
             f"-DlocalRepository={jvm['repository']}",
             f'-Djava.io.tmpdir={self.temporary}',
@@ -98,8 +98,13 @@ class Job:
             *(f"{unit.class_name}#{','.join(unit.methods)}" for unit in self.units),
         ]
 
-    def crash_option(self) -> str:
-        return f'-XX:ErrorFile={self.temporary}/hs_err_%p.log'
+    def crash_options(self) -> list[str]:
+        """Makes a JVM that crashes or runs out of memory leave a report, which fails the job."""
+        return [
+            f'-XX:ErrorFile={self.temporary}/hs_err_%p.log',
+            '-XX:+CrashOnOutOfMemoryError',
+            '-XX:-CreateCoredumpOnCrash',
+        ]
 
     def is_running(self) -> bool:
         return self.process.poll() is None

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
@@ -25,7 +27,8 @@ import org.quorate.integration.corosync.Command;
  * plugins and run guests, whose local disks are below {@code disks} in each home. The next user gets the cluster with all that undone. History,
  * events and the nodes' {@code state} remain, so each class needs guest IDs of its own.
  *
- * <p>The cluster is replaced after a failed test, whose homes are kept, and when its configuration has changed.
+ * <p>A test fails if a node has exited that it did not stop. The cluster is replaced after a failed test, whose homes are kept, and when its
+ * configuration has changed.
  */
 final class SharedCluster implements AutoCloseable {
     private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -68,6 +71,16 @@ final class SharedCluster implements AutoCloseable {
     /** Makes the next user start a new cluster. */
     void markFailed() {
         failed = true;
+    }
+
+    /** Fails if a node has exited by itself, which the next reset would hide. */
+    void checkNodes() throws IOException {
+        for (int node : NODES) {
+            if (cluster != null && !failed && cluster.hasExitedUnexpectedly(node)) {
+                markFailed();
+                throw new AssertionError("n" + node + " has exited unexpectedly; see its logs");
+            }
+        }
     }
 
     private static void reset(TestCluster cluster, Pristine pristine) throws IOException, InterruptedException {
@@ -162,7 +175,18 @@ final class SharedCluster implements AutoCloseable {
     }
 
     /** Implements {@link SharesCluster}. */
-    static final class Resolver implements ParameterResolver, AfterEachCallback, AfterAllCallback {
+    static final class Resolver implements ExecutionCondition, ParameterResolver, AfterEachCallback, AfterAllCallback {
+        /** A method without the parameter has its cluster from {@code @BeforeAll}, and would destroy the evidence of a failure. */
+        @Override
+        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+            boolean keepsCluster = context.getTestMethod()
+                    .filter(method -> !List.of(method.getParameterTypes()).contains(TestCluster.class))
+                    .isPresent();
+            return keepsCluster && shared(context).failed
+                    ? ConditionEvaluationResult.disabled("an earlier test has failed on this cluster")
+                    : ConditionEvaluationResult.enabled(null);
+        }
+
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
             return parameter.getParameter().getType() == TestCluster.class;
@@ -178,15 +202,16 @@ final class SharedCluster implements AutoCloseable {
         }
 
         @Override
-        public void afterEach(ExtensionContext context) {
+        public void afterEach(ExtensionContext context) throws IOException {
             afterAll(context);
         }
 
         @Override
-        public void afterAll(ExtensionContext context) {
+        public void afterAll(ExtensionContext context) throws IOException {
             if (context.getExecutionException().isPresent()) {
                 shared(context).markFailed();
             }
+            shared(context).checkNodes();
         }
 
         private static SharedCluster shared(ExtensionContext context) {

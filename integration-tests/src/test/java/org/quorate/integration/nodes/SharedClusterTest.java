@@ -1,6 +1,7 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.singleton.Quorate;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ class SharedClusterTest {
                     .write(first.home(1).resolve("deploy/left.jar"));
             Await.match("com.example.left", () -> first.log(1));
             first.kill(3);
+            shared.checkNodes();
 
             var second = shared.acquire();
             assertThat(second.pid(1)).isEqualTo(pid);
@@ -31,7 +33,9 @@ class SharedClusterTest {
             assertThat(second.tree(3)).doesNotContainKeys("left-over", "nodes/n2/qemu-server/100.conf");
             assertThat(second.shell(1, "plugin:list").output() + second.log(1)).doesNotContain("com.example.left");
 
-            shared.markFailed();
+            second.signal(2, "KILL");
+            Await.until("n2 has exited", () -> !second.isRunning(2));
+            assertThatThrownBy(shared::checkNodes).hasMessageContaining("n2 has exited unexpectedly");
             assertThat(shared.acquire().pid(1)).isNotEqualTo(pid);
             assertThat(first.isRunning(1)).isFalse();
             assertThat(first.home(1).resolve("log/quorate.log")).content().contains("com.example.left");

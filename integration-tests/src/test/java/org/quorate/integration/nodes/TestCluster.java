@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
@@ -29,6 +31,8 @@ final class TestCluster implements AutoCloseable {
     private final Program program = Program.ofDistribution();
     private final Path folder;
     private final List<Process> restarted = new ArrayList<>();
+    private final Map<Integer, Process> lastRestart = new HashMap<>();
+    private final Set<Integer> stoppedByTest = new HashSet<>();
     private final Map<Integer, Integer> skippedLog = new HashMap<>();
 
     private TestCluster(Path folder) {
@@ -171,6 +175,7 @@ final class TestCluster implements AutoCloseable {
 
     void startAll() throws IOException, InterruptedException {
         runDemo("--no-rest");
+        stoppedByTest.clear();
     }
 
     private void runDemo(String... options) throws IOException, InterruptedException {
@@ -247,6 +252,7 @@ final class TestCluster implements AutoCloseable {
     /** The end without any goodbye. */
     void kill(int node) throws IOException {
         var process = ProcessHandle.of(pid(node)).orElseThrow();
+        stoppedByTest.add(node);
         process.destroyForcibly();
         process.onExit().join();
     }
@@ -260,6 +266,7 @@ final class TestCluster implements AutoCloseable {
     /** The end in order. */
     void end(int node) throws IOException {
         var process = ProcessHandle.of(pid(node)).orElseThrow();
+        stoppedByTest.add(node);
         process.destroy();
         process.onExit().join();
     }
@@ -278,7 +285,7 @@ final class TestCluster implements AutoCloseable {
      * divides processor time among sessions (see autogroup in sched(7)), so it would otherwise starve beside the nodes of other tests.
      */
     void restartWith(int node, String variable) throws IOException {
-        restarted.add(new Program(Path.of("/usr/bin/setsid"))
+        var process = new Program(Path.of("/usr/bin/setsid"))
                 .start(
                         home(node).resolve("log/restarted.log"),
                         "env",
@@ -290,7 +297,16 @@ final class TestCluster implements AutoCloseable {
                         "--name",
                         "n" + node,
                         "--mount",
-                        mount(node).toString()));
+                        mount(node).toString());
+        restarted.add(process);
+        lastRestart.put(node, process);
+        stoppedByTest.remove(node);
+    }
+
+    /** Tests whether a node has exited although neither {@link #kill} nor {@link #end} has stopped it. */
+    boolean hasExitedUnexpectedly(int node) throws IOException {
+        var starting = lastRestart.get(node); // has no PID file at first
+        return !stoppedByTest.contains(node) && !isRunning(node) && (starting == null || !starting.isAlive());
     }
 
     boolean isRunning(int node) throws IOException {
