@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Requires;
 
 /** Runs the probes against the build, and compares the result with the recording of each release. */
@@ -27,7 +28,7 @@ class ReleasedSurfaceTest {
 
     @BeforeAll
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    static void recordTheBuild() throws IOException, InterruptedException {
+    static void recordTheBuild(@TempDir Path evidence) throws IOException, InterruptedException {
         Requires.mount();
         Requires.programs(
                 "unshare",
@@ -53,6 +54,7 @@ class ReleasedSurfaceTest {
                 .redirectError(errors.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("RECORDER_CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("RECORDER_EVIDENCE", evidence.toString());
         var recorder = builder.start();
         try {
             int exitCode = recorder.waitFor();
