@@ -17,7 +17,7 @@ from .options import parse
 from .plan import Group
 from .pool import Pool
 from .results import Journal, Result
-from .selection import Selection
+from .selection import ROTATION_FILE, Selection
 from .summary import print_summary
 from .times import MAX_UNIT_SECONDS, TIMES_FILE, Cost
 from .units import CONSOLE_TESTS, CORE, LINTERS, Unit, divide
@@ -149,7 +149,6 @@ class Run:
         if options.resume:
             self.journal.load()
         elif not options.list:
-            evidence.remove(self.journal.directory)
             self.journal.save()
         if not options.list and (self.is_full or os.geteuid() == 0):
             subprocess.run(['.ci/install'], check=True)
@@ -162,7 +161,14 @@ class Run:
                 for group, unit in ((group, unit) for group in groups for unit in group.units):
                     print(f'{group.title:16} {self.times.cost(unit).seconds:5} s  {unit.key}')
                 return 0
-            print(f'==== {sum(len(group.units) for group in groups)} units; rotation number {self.selection.number}')
+            if not options.resume:
+                # Only now, so that a mistyped name does not cost the evidence of the last run.
+                evidence.remove(self.journal.directory)
+                self.journal.save()
+            print(
+                f'==== {sum(len(group.units) for group in groups)} units; rotation number {self.selection.number}, '
+                f'set {git.commits_since_change(ROTATION_FILE)} commits ago'
+            )
             self.journal.retain(
                 {*FULL_BUILD, 'build', 'lint.java'} | {unit.key for group in groups for unit in group.units}
             )

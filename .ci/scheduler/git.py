@@ -40,6 +40,10 @@ def before_last_change(path: Path) -> str:
     return last[1] if len(last) > 1 else last[0]
 
 
+def commits_since_change(path: Path) -> int:
+    return max(0, int(git('rev-list', '--count', f'{before_last_change(path)}..HEAD')) - 1)
+
+
 def fingerprint() -> str:
     """Identifies the content of the tracked files and of new sources, except for the recorded times."""
     digest = hashlib.sha256()
