@@ -18,7 +18,10 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.migration.FakeCluster.Fault;
 import org.quorate.pve.formats.GuestType;
 
-/** Runs the real source and target with a fault at every step. The short run gives each step one fault, and the long run all of them. */
+/**
+ * Runs the real source and target with a fault at every step. One fault of each step is followed by a second, which differs with
+ * each rotation number; in the long run, every fault is.
+ */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class FaultTest {
@@ -45,11 +48,12 @@ class FaultTest {
         assertThat(clean.owner).isSameAs(clean.target);
         int steps = clean.steps.size();
         var faults = Fault.values();
-        var random = new Random(1);
+        var random = new Random(Long.getLong("quorate.rotation", 1));
         for (int step = 0; step < steps; step++) {
+            var paired = faults[random.nextInt(faults.length)];
             for (var fault : faults) {
                 run(kind, Map.of(step, fault));
-                if (LONG) {
+                if (LONG || fault == paired) {
                     run(
                             kind,
                             Map.of(step, fault, step + 1 + random.nextInt(25), faults[random.nextInt(faults.length)]));
