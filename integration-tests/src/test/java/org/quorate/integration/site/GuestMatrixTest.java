@@ -11,6 +11,7 @@ import org.quorate.integration.packages.Debian;
 @Tag("system")
 @Tag("safety")
 @Tag("soak")
+@Tag("alone")
 class GuestMatrixTest {
     @Test
     void withQemu7(@TempDir Path directory) throws IOException {
