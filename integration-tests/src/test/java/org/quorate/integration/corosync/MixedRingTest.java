@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,9 +39,6 @@ abstract class MixedRingTest {
     private static final int HOLD_MILLIS = 303;
 
     private static final int MERGE_MILLIS = 200;
-
-    /** The default of {@code seqno_unchanged_const}. */
-    private static final int IDLE_VISITS = 30;
 
     private final int position;
     private final String transport;
@@ -145,38 +141,21 @@ abstract class MixedRingTest {
     @Test
     void checkpoint06AMessageWakesAnIdleRing() throws Exception {
         try (var tour = tour("wake")) {
-            sendAndAwaitHold(tour, tour.all().getFirst());
             for (var sender : tour.all()) {
                 var micros = new ArrayList<Long>();
                 int quick = 0;
                 // Whoever waits for the token instead of waking it is quick once in four times, and hardly ever gets so
                 // far.
                 while (quick < 4) {
-                    micros.add(sendAndAwaitHold(tour, sender));
+                    awaitRest();
+                    int from = sender.position();
+                    tour.mark(sender);
+                    micros.add(Long.parseLong(sender.await(from, "own ").split(" ")[1]));
                     quick += micros.getLast() < HOLD_MILLIS * 1000 / 4 ? 1 : -1;
                     assertThat(micros).as("of %s, in µs", sender).hasSizeLessThan(30);
                 }
             }
         }
-    }
-
-    /**
-     * Sends a message, and waits until each corosync node would send a hold cancel for the next one. That can be several rotations after
-     * the hold begins; see "Limits" in docs/design/loss.md.
-     *
-     * @return the message's latency in microseconds
-     */
-    private long sendAndAwaitHold(Tour tour, GroupClient sender) {
-        var key = "stats.srp.orf_token_rx";
-        // Up to three visits precede the idle ones: one before the message is queued, one that sends it, and the next.
-        var enough = cluster.real().stream()
-                .collect(Collectors.toMap(node -> node, node -> node.statistic(key) + 3 + IDLE_VISITS));
-        int from = sender.position();
-        tour.mark(sender);
-        long micros = Long.parseLong(sender.await(from, "own ").split(" ")[1]);
-        awaitRest();
-        enough.forEach((node, visits) -> Await.until(node + " is idle", () -> node.statistic(key) >= visits));
-        return micros;
     }
 
     @Test
@@ -536,12 +515,15 @@ abstract class MixedRingTest {
         return new Tour(cluster.joinAll(group));
     }
 
-    /** Waits until the token is held. Only an idle ring sends merge detection messages. */
+    /**
+     * Who keeps the token looks for other rings. A corosync node behind it knows only one rotation later that the token
+     * rests, and does not call for it before.
+     */
     private void awaitRest() {
         var watcher = cluster.real(1);
         var key = "stats.srp.memb_merge_detect_rx";
         long enough = watcher.statistic(key) + 1 + HOLD_MILLIS / MERGE_MILLIS + 1;
-        Await.until("the token is held", () -> watcher.statistic(key) >= enough);
+        Await.until("all know that the token rests", () -> watcher.statistic(key) >= enough);
     }
 
     private long gathers() throws Exception {
