@@ -41,6 +41,11 @@ final class Peers {
         return all;
     }
 
+    /** Returns whether the member is known to run Quorate. */
+    boolean isOurs(int member) {
+        return marked.contains(member);
+    }
+
     /** Returns whether all members are known to answer heartbeats. */
     boolean allSupportHeartbeats() {
         return all && withHeartbeats.containsAll(members);

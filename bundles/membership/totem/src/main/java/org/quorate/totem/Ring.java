@@ -87,7 +87,7 @@ public final class Ring {
         this.gatherState = new GatherState(settings, peers);
         this.path = new TokenPath(settings, effects, peers);
         this.formation = new Formation(self, path, peers, effects);
-        this.watch = new TokenWatch(settings, path, effects);
+        this.watch = new TokenWatch(settings, path, peers, effects);
         this.detector = new FailureDetector(settings, peers, periodic, stalls, effects);
     }
 

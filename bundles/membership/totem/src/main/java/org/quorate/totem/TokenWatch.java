@@ -30,6 +30,7 @@ final class TokenWatch {
     private final TokenHold hold;
     private final List<RingEffect> effects;
     private final Rotation rotation;
+    private final RepresentativeHop hop;
     private final SendPredictor predictor = new SendPredictor();
     private final WriterBatching batching = new WriterBatching();
     private RingSettings settings;
@@ -42,14 +43,16 @@ final class TokenWatch {
     private long dueNanos;
     private long repeatAtNanos;
     private long missedAtNanos;
+    private long sentAtNanos;
 
-    TokenWatch(RingSettings settings, TokenPath path, List<RingEffect> effects) {
+    TokenWatch(RingSettings settings, TokenPath path, Peers peers, List<RingEffect> effects) {
         this.self = settings.self();
         this.settings = settings;
         this.path = path;
         this.hold = path.hold();
         this.effects = effects;
         this.rotation = new Rotation(settings.tokenRetransmitNanos());
+        this.hop = new RepresentativeHop(peers);
     }
 
     void use(RingSettings next) {
@@ -105,6 +108,11 @@ final class TokenWatch {
 
     /** It goes on, unless it stays here for a while. */
     void forward(Token token, int successor, long now) {
+        if (hop.forwards(token, successor)) {
+            hold.wake();
+            effects.add(new Broadcast(new HoldCancel(self, path.ring())));
+        }
+        sentAtNanos = now;
         predictor.tokenPasses(hold.carriesMessages(), path.awaits(), now);
         long until = hold.carriesMessages() ? lingerUntilNanos : expectedNanos(now);
         boolean fast = rotation.tookNanos() < settings.holdNanos() / 2;
@@ -155,6 +163,7 @@ final class TokenWatch {
     /** The ring is over. */
     void stop() {
         batching.reset();
+        hop.reset();
         isFound();
         effects.add(new Disarm(RingTimer.TOKEN));
         effects.add(new Disarm(RingTimer.TOKEN_RETRANSMIT));
@@ -263,6 +272,7 @@ final class TokenWatch {
     private void call() {
         if (calling) {
             hold.cancelled();
+            hop.cancelled();
             effects.add(new Broadcast(new HoldCancel(self, path.ring())));
         }
     }
@@ -270,9 +280,10 @@ final class TokenWatch {
     /** Another node has something to send. */
     void called(long now) {
         hold.cancelled();
+        hop.cancelled();
         if (overdue && now - missedAtNanos >= settings.joinNanos() / 2) {
             missedAtNanos = now; // the caller waits now, however patient this node has become
-            path.sendAgain();
+            retransmit(true, now);
         }
         if (!hold.waitsForFollowUp()) {
             letGo(now);
@@ -303,9 +314,22 @@ final class TokenWatch {
         missedAtNanos = now;
         calling |= overdue && (hurries || path.waits());
         call();
-        path.sendAgain();
+        long remaining = sentAtNanos + settings.tokenRetransmitNanos() - now;
+        if (remaining > 0 && !hop.allowsEarlyRetransmission()) {
+            repeatIn(remaining, now);
+            return;
+        }
+        retransmit(operational, now);
         rotation.repeated();
         expect(now);
+    }
+
+    private void retransmit(boolean operational, long now) {
+        path.sendAgain();
+        sentAtNanos = now;
+        if (operational) {
+            hop.retransmitted();
+        }
     }
 
     /** Nothing was said here meanwhile. */
