@@ -356,6 +356,12 @@ public final class LinkLayer implements AutoCloseable {
         tell(link, nodeId, now, refused -> refused.monitor().doubt(now));
     }
 
+    /** Returns whether a link to the node is up, and has not been {@linkplain #refused refused} since its last ping reply. */
+    public boolean mayReach(int nodeId) {
+        var peer = peers.node(nodeId);
+        return peer != null && peer.mayBeReached();
+    }
+
     /**
      * The network, or who pretends to be it, said that a datagram was too large for it: it is tried.
      *

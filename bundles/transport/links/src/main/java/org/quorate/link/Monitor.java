@@ -66,6 +66,7 @@ final class Monitor {
     private long answerDue;
     private boolean waiting;
     private int unanswered;
+    private boolean reportedUnreachable;
     private boolean doubted;
     private long doubtedAt;
     private int quickPings = QUICK_PINGS;
@@ -119,6 +120,7 @@ final class Monitor {
      * pings, and who is gone is known to be after {@value #SUSPICIOUS} of them.
      */
     void doubt(long now) {
+        reportedUnreachable = true;
         if (up && !doubted && now - doubtedAt >= QUICK_NANOS) {
             doubted = true;
             doubtedAt = now;
@@ -137,6 +139,11 @@ final class Monitor {
     /** When a ping was sent that can still be answered. */
     long sentAt(long number) {
         return sentAt[(int) (number % HISTORY)];
+    }
+
+    /** Returns whether the link is up, and has not been reported as unreachable since its last ping reply. */
+    boolean mayReachNode() {
+        return up && !reportedUnreachable;
     }
 
     /** Whether it was doubted, and did not answer since. */
@@ -280,6 +287,7 @@ final class Monitor {
         }
         excused = false;
         unanswered = 0;
+        reportedUnreachable = false;
         doubted = false;
         waiting = number != pings - 1;
         answerDue = now + usualNanos();

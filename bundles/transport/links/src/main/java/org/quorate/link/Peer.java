@@ -67,6 +67,11 @@ final class Peer {
         return routes.length > 0;
     }
 
+    boolean mayBeReached() {
+        return Arrays.stream(links)
+                .anyMatch(link -> link != null && link.monitor().mayReachNode());
+    }
+
     boolean uses(PeerLink link) {
         return mode == LinkMode.PASSIVE
                 ? isReachable() && routes[0] == link

@@ -7,7 +7,7 @@
  * the same calls give the same datagrams. Used by one thread, but for {@link org.quorate.link.LinkLayer#status}.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.link;
 

@@ -17,7 +17,8 @@ public interface FrameReceiver {
 
     /**
      * Reports that a node's port is unreachable, as when its process has exited but its machine is up. The report is
-     * not authenticated, so it justifies a probe but does not prove a failure. May be called repeatedly.
+     * not authenticated, so it justifies a probe but does not prove a failure. May be called repeatedly. A transport
+     * with several links must not call this while another link may reach the node.
      */
     default void refused(int nodeId) {}
 

@@ -372,7 +372,11 @@ public final class LinkSession implements TransportSession, LinkOutput {
         public void refused(InetSocketAddress to) {
             tell(to, (layer, node) -> {
                 layer.refused(link, node, System.nanoTime());
-                receiver.refused(node);
+                // The ring shortens its timeouts for such a node, and would then not wait for a failover to another
+                // link.
+                if (!layer.mayReach(node)) {
+                    receiver.refused(node);
+                }
             });
         }
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.datagram.DatagramListener;
 import org.quorate.datagram.DatagramLoop;
 import org.quorate.datagram.DatagramOptions;
@@ -131,6 +133,21 @@ class LinkSessionTest {
         var first = open(1, Optional.empty(), Map.of());
         var second = open(2, Optional.empty(), Map.of());
         until(() -> first.links().stream().filter(link -> link.nodeId() == 2).allMatch(LinkStatus::connected));
+        assertThat(isRefused(1, 2)).isFalse();
+        sessions.remove(second);
+        second.close();
+        until(() -> isRefused(1, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aNodeIsReportedAsUnreachableOnlyWhenItsLastLinkIsRefused(int kept) throws IOException {
+        var first = open(1, Optional.empty(), Map.of());
+        var second = open(2, Optional.empty(), Map.of());
+        until(() -> isConnected(first, 0) && isConnected(first, 1));
+        var oneLink = present.stream().map(node -> with(node, kept)).toList();
+        second.update(settings(2, oneLink, Optional.empty(), Map.of()));
+        until(() -> !isConnected(first, 1 - kept));
         assertThat(isRefused(1, 2)).isFalse();
         sessions.remove(second);
         second.close();
