@@ -97,7 +97,17 @@ abstract class LeakChecks {
         return measured.getLast();
     }
 
-    static Usage measure() throws Exception {
+    /** Waits for the watch of the deploy directory, which starts half a second after the node or an update of the plugin manager. */
+    static Usage measure() {
+        var measured = new ArrayList<Usage>();
+        Await.until("the deploy directory is watched", () -> {
+            measured.add(measureNow());
+            return measured.getLast().threads().contains("quorate-deploy-watch");
+        });
+        return measured.getLast();
+    }
+
+    private static Usage measureNow() throws Exception {
         var lines = run("leak:measure").lines().toList();
         var threads = new ArrayList<>(lines.subList(2, lines.size()).stream()
                 .filter(POOLED.asMatchPredicate().negate())
