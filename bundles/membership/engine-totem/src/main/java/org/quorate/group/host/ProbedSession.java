@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.Transport;
 import org.quorate.spi.transport.TransportSession;
@@ -19,25 +20,38 @@ final class ProbedSession implements FrameReceiver {
     private final Transport transport;
     private final TransportSettings settings;
     private final FrameReceiver receiver;
+    private final Predicate<ProbedSession> isActive;
     private final TransportSession session;
     private final Set<Integer> heard = new HashSet<>();
     private long asked;
     private boolean carrying;
 
     private ProbedSession(
-            SessionOpener opener, String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+            SessionOpener opener,
+            String name,
+            Transport transport,
+            TransportSettings settings,
+            FrameReceiver receiver,
+            Predicate<ProbedSession> isActive)
             throws IOException {
         this.name = name;
         this.transport = transport;
         this.settings = settings;
         this.receiver = receiver;
+        this.isActive = isActive;
         this.session = opener.open(transport, settings, this);
     }
 
+    /** Opens a session. {@code isActive} tells whether the ring currently sends on it. */
     static ProbedSession open(
-            SessionOpener opener, String name, Transport transport, TransportSettings settings, FrameReceiver receiver)
+            SessionOpener opener,
+            String name,
+            Transport transport,
+            TransportSettings settings,
+            FrameReceiver receiver,
+            Predicate<ProbedSession> isActive)
             throws IOException {
-        return new ProbedSession(opener, name, transport, settings, receiver);
+        return new ProbedSession(opener, name, transport, settings, receiver, isActive);
     }
 
     String name() {
@@ -94,9 +108,12 @@ final class ProbedSession implements FrameReceiver {
         }
     }
 
+    /** Reports the node only for the active session. A healthy node may have no socket for the next or the previous one. */
     @Override
     public void refused(int nodeId) {
-        receiver.refused(nodeId);
+        if (isActive.test(this)) {
+            receiver.refused(nodeId);
+        }
     }
 
     @Override

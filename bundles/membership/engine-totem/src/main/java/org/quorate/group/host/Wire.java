@@ -144,7 +144,7 @@ final class Wire {
     }
 
     private ProbedSession open(Transport next, String nextName, TransportSettings with) throws IOException {
-        var opened = ProbedSession.open(opener, nextName, next, with, receiver);
+        var opened = ProbedSession.open(opener, nextName, next, with, receiver, session -> session == active);
         LOG.log(Level.INFO, "transport {0}: open", nextName);
         return opened;
     }
@@ -183,7 +183,7 @@ final class Wire {
     void tryBeside(Transport next, String nextName) throws IOException {
         if (beside == null || !beside.name().equals(nextName)) {
             announceChange();
-            ProbedSession.open(opener, nextName, next, settings, receiver)
+            ProbedSession.open(opener, nextName, next, settings, receiver, _ -> false)
                     .session()
                     .close();
         }
