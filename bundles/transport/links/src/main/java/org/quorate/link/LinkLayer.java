@@ -437,6 +437,7 @@ public final class LinkLayer implements AutoCloseable {
             down(peer, link, LinkChange.SILENT, now);
         } else if (monitor.isRefused()) {
             down(peer, link, LinkChange.REFUSED, now);
+            peer.probeOtherLinks(now);
         }
         if (pings) {
             ping(link, peer.sentData ? sender.sequence() : 0, true, now);

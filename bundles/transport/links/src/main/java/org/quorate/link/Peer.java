@@ -72,6 +72,15 @@ final class Peer {
                 .anyMatch(link -> link != null && link.monitor().mayReachNode());
     }
 
+    /** Pings the links that may still reach the node now. If its process has died, they return errors too. */
+    void probeOtherLinks(long now) {
+        for (var link : links) {
+            if (link != null && link.monitor().mayReachNode()) {
+                link.monitor().ask(now);
+            }
+        }
+    }
+
     boolean uses(PeerLink link) {
         return mode == LinkMode.PASSIVE
                 ? isReachable() && routes[0] == link

@@ -306,6 +306,22 @@ class LinkScenarioTest {
     }
 
     @Test
+    void theOtherLinksAreProbedWhenOneIsRefused() {
+        for (int millis = 0; millis < 1000; millis += 100) {
+            var net = connected(AS_IS);
+            net.advanceMillis(millis);
+            net.kill(2);
+            net.records = true;
+            refuse(net, 0);
+            assertThat(net.node(1).layer.mayReach(2)).isTrue();
+            net.advanceMillis(160);
+            assertThat(net.sent).anyMatch(sent -> sent.from() == 1 && sent.link() == 1);
+            refuse(net, 1);
+            assertThat(net.node(1).layer.mayReach(2)).isFalse();
+        }
+    }
+
+    @Test
     void alsoWhereAnswersTakeLongerThanPingsFollowEachOther() {
         var net = new SimulatedNetwork(1, 1);
         net.between(1, 2, 0).forEach(path -> path.latencyNanos = 400 * MILLI);

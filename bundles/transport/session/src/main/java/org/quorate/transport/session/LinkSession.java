@@ -372,8 +372,7 @@ public final class LinkSession implements TransportSession, LinkOutput {
         public void refused(InetSocketAddress to) {
             tell(to, (layer, node) -> {
                 layer.refused(link, node, System.nanoTime());
-                // The ring shortens its timeouts for such a node, and would then not wait for a failover to another
-                // link.
+                // The ring shortens its timeouts for a reported node, and would not wait for a link failover.
                 if (!layer.mayReach(node)) {
                     receiver.refused(node);
                 }
