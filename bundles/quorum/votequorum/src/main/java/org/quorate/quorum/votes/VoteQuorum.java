@@ -141,6 +141,11 @@ public final class VoteQuorum {
             neverSawAnother = false;
         }
         continuing = count.quorate() && survivorsAreQuorate();
+        if (ownVotes == 0 && !continuing) {
+            // A member without votes adopts lowered expected votes, but does not raise them for the others. If it kept
+            // them, its vote could later make it quorate alongside the partition that it has left.
+            expectedVotes = Math.max(expectedVotes, rules.expectedVotes());
+        }
         if (device == DeviceVote.FOR || device == DeviceVote.AGAINST) {
             device = DeviceVote.ASKED; // that was of another ring
         }
@@ -182,6 +187,9 @@ public final class VoteQuorum {
         int highest = roster.highestExpected(expectedVotes);
         quorum = VoteArithmetic.quorum(rules.twoNode(), present.size(), highest, total, quorumMayDecrease ? 0 : quorum);
         var next = count(verdict(total, highest, present), highest, present);
+        assert highest >= nodes : "the votes that are present are expected, so that no half of them is a majority";
+        assert next.verdict() != Verdict.ENOUGH_VOTES || rules.twoNode() || 2 * total > highest
+                : "a quorum by votes is more than half of the expected votes";
         if (next.quorate() || device != DeviceVote.ASKED) {
             waitingForAll = rules.waitForAll() && !next.quorate();
         }
