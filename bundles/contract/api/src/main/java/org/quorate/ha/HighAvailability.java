@@ -3,6 +3,7 @@ package org.quorate.ha;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -152,5 +153,14 @@ public interface HighAvailability {
 
     private static HaRefusedException unsupported(String action) {
         return new HaRefusedException("this high availability provider cannot " + action);
+    }
+
+    /**
+     * Returns why this node must not automatically start something outside HA that could also run on an absent node; empty if it may.
+     * While a caller keeps asking, this node fences the absent nodes after the startup fence delay. Call it after {@link
+     * org.quorate.tree.ClusterTree#sync}.
+     */
+    default Optional<String> automaticStartObstacle() {
+        return Optional.empty();
     }
 }

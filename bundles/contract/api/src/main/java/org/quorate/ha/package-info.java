@@ -5,7 +5,7 @@
  * node only after that node has been fenced. Values are immutable and methods are thread safe.
  */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 @NullMarked
 package org.quorate.ha;
 

@@ -6,7 +6,7 @@
  * Listeners are called on the ring thread, in ring order, without locks held, and must not block.
  */
 @Export
-@Version("1.4.0")
+@Version("1.5.0")
 @NullMarked
 package org.quorate.quorum;
 

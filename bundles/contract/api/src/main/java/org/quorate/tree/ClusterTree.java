@@ -238,4 +238,12 @@ public interface ClusterTree {
     default String acknowledgementRule() {
         return "";
     }
+
+    /**
+     * Returns the configured nodes that have no replica in this partition, ordered by node id. Call it after {@link #sync}: while the
+     * replica is not synchronized, every other node is listed as possibly ahead.
+     */
+    default List<AbsentNode> absentNodes() {
+        return List.of();
+    }
 }

@@ -7,7 +7,7 @@
  * disk on this node and on a quorum, and has reached all members. The services are thread safe.
  */
 @Export
-@Version("1.6.0")
+@Version("1.7.0")
 @NullMarked
 package org.quorate.tree;
 

@@ -61,7 +61,7 @@ public enum FaultClass {
     TORN_WRITE,
     /** A disk is full. */
     FULL_DISK,
-    /** A disk is replaced by an old copy of it. */
+    /** A database is replaced by an old copy of it, or a whole machine by an old image. */
     OLD_COPY,
     /** The time of day jumps. */
     CLOCK_JUMP,
@@ -84,7 +84,7 @@ public enum FaultClass {
     /** One node runs only for milliseconds at a time, and waits up to 4 s in between. */
     CPU_STARVATION;
 
-    /** Returns whether the fault lets a minority write, which suspends the invariants that rest on a single quorum. */
+    /** Returns whether the fault lets a minority write. */
     public boolean overridesQuorum() {
         return this == FORCED_QUORUM || this == LOCAL_MODE || this == TWO_NODE_SPLIT;
     }

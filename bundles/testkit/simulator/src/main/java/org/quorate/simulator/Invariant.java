@@ -38,6 +38,10 @@ public enum Invariant {
     I21("a node with an outdated replica does not vote before it has caught up"),
     /** Merging. */
     I23("a write that was acknowledged without a majority is merged when the partitions rejoin"),
+    /** Old copies. */
+    I24("an entry that a majority has deleted does not return with an older copy"),
+    /** Locks. */
+    I25("a released lock does not stay after it has returned with another copy"),
     /** Isolation of faults. */
     PROGRESS("a healthy majority acknowledges writes within 5 token timeouts + 2 s, whatever the other nodes do");
 

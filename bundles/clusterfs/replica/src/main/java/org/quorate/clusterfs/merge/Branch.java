@@ -51,17 +51,42 @@ public record Branch(Baseline base, List<Span> spans) {
      * copy. An entry that is no newer than this version, in either copy, is part of the base. An inode is the version that created it.
      */
     static Branch since(long fork, Tree own, Tree other) {
+        return since(fork, own, fork, other);
+    }
+
+    /** Reconstructs a branch whose copy includes the other copy's changes up to a later version, because they were replayed. */
+    static Branch since(long fork, Tree own, long included, Tree other) {
         var paths = new HashMap<String, Fingerprint>();
-        for (var copies : List.of(List.of(other, own), List.of(own, other))) {
-            for (var entry : copies.getFirst().inodes()) {
-                if (entry.version() <= fork) {
-                    paths.put(entry.path(), Fingerprint.of(entry));
-                } else if (entry.inode() <= fork && copies.getLast().entry(entry.inode()) == null) {
-                    paths.putIfAbsent(entry.path(), Fingerprint.UNKNOWN);
-                }
+        addBase(paths, other, included, own);
+        addBase(paths, own, fork, other);
+        return new Branch(new Baseline(fork, paths, Map.of()), List.of());
+    }
+
+    private static void addBase(Map<String, Fingerprint> paths, Tree copy, long version, Tree other) {
+        for (var entry : copy.inodes()) {
+            if (entry.version() <= version) {
+                paths.put(entry.path(), Fingerprint.of(entry));
+            } else if (entry.inode() <= version && other.entry(entry.inode()) == null) {
+                paths.putIfAbsent(entry.path(), Fingerprint.UNKNOWN);
             }
         }
-        return new Branch(new Baseline(fork, paths, Map.of()), List.of());
+    }
+
+    /**
+     * Returns the part of this branch that follows the changes which the other copy includes.
+     *
+     * @param shared the version up to which both copies had the same history
+     */
+    Branch after(long included, Tree own, long shared, Tree other) {
+        var paths = new HashMap<String, Fingerprint>();
+        // A path that the branch has deleted is unknown: the deletion may be included, and the path created again.
+        base.paths().keySet().forEach(path -> paths.put(path, Fingerprint.UNKNOWN));
+        paths.keySet().removeIf(path -> own.find(path) != null);
+        if (shared >= included) { // otherwise the other copy may have refused the deletion as a conflict
+            addBase(paths, other, shared, own);
+        }
+        addBase(paths, own, included, other);
+        return new Branch(new Baseline(included, paths, Map.of()), spans);
     }
 
     /** Records that these nodes apply the changes after a version, unless they do already. */
@@ -94,6 +119,18 @@ public record Branch(Baseline base, List<Span> spans) {
                 spans.stream()
                         .map(span -> span.node() == node
                                 ? new Span(node, Math.max(span.after(), version), span.upTo(), span.sinceSeconds())
+                                : span)
+                        .filter(span -> span.after() < span.upTo())
+                        .toList());
+    }
+
+    /** Returns this branch without the later changes of a node that no longer has them, because it was restored from an image. */
+    public Branch keptBy(int node, long version) {
+        return new Branch(
+                base,
+                spans.stream()
+                        .map(span -> span.node() == node
+                                ? new Span(node, span.after(), Math.min(span.upTo(), version), span.sinceSeconds())
                                 : span)
                         .filter(span -> span.after() < span.upTo())
                         .toList());

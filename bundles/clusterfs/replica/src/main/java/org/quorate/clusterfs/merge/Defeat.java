@@ -38,13 +38,42 @@ public record Defeat(
         if (ownProvenance.origin() == Origin.OUTSIDE) {
             return own.entries() > 1 ? notice(Reason.FOREIGN_COPY) : nothing();
         }
+        var ownLog = ownProvenance.branches();
+        var winnerLog = winnerProvenance.branches();
         if (hasConfirmedChangesAfterFork()) {
-            return ThreeWay.of(this, Branch.since(winnerProvenance.fork(), own, winner));
+            // The winner may be an old image with a branch that this copy has received since, and partly undone.
+            long fork = Math.max(winnerProvenance.fork(), ownLog.descendsFrom(winnerLog));
+            return ThreeWay.of(this, Branch.since(fork, own, Math.max(fork, ownLog.includes(winnerLog)), winner));
         }
-        if (branch != null) {
-            return ThreeWay.of(this, withInheritedChanges(branch));
+        if (branch == null) {
+            return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
         }
-        return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
+        long included = winnerLog.includes(ownLog);
+        if (included >= own.version()) {
+            // Safe: a segment enters a log only with its changes, or after their replay was acknowledged.
+            return nothing();
+        }
+        if (isPartlyIncluded(branch, included)) {
+            return ThreeWay.of(this, branch.after(included, own, winnerLog.descendsFrom(ownLog), winner));
+        }
+        return ThreeWay.of(this, withInheritedChanges(branch));
+    }
+
+    /** Returns whether only the log shows that the winner has a part of the branch. Otherwise the recorded base is more exact. */
+    private boolean isPartlyIncluded(Branch recorded, long included) {
+        return included > Branch.newestCommon(recorded.base().version(), own, winner)
+                && !recorded.wasAppliedBy(winners, included);
+    }
+
+    /** Returns whether a comparison from this base on finds all changes that no majority has confirmed. */
+    boolean isCoveredBy(Branch compared) {
+        long base = compared.base().version();
+        return ownProvenance.fork() == 0
+                || ownProvenance.fork() >= base
+                || Math.max(
+                                Branch.newestCommon(0, own, winner),
+                                winnerProvenance.branches().includes(ownProvenance.branches()))
+                        >= base;
     }
 
     /** Returns whether the replaced copy had a state that the winner never had, so that the history must keep a snapshot. */

@@ -28,7 +28,7 @@ import org.quorate.clusterfs.tree.Names;
  * an optional value is a list of at most one element.
  *
  * <pre>
- * lineage:     | "QLN1" | standing u8 | met: list of u32 | optional branch | list of merge | optional takeover | addition | CRC-32C |
+ * lineage:     | "QLN1" | standing u8 | met: list of u32 | optional branch | list of merge | optional takeover | addition | logs | CRC-32C |
  * branch:      | version u64 | unused text | list of (path, fingerprint) | list of (node u32, after u64, up to u64, since u32) |
  * merge:       | id | list of (path, fingerprint, content) | list of (path, reason u8, content) |
  * takeover:    | digest | branch | merge id |
@@ -38,9 +38,13 @@ import org.quorate.clusterfs.tree.Names;
  * copy:        | origin u8 | fork u64 | ring ends: list of u64 | optional affiliation | accounts of the branch |
  * affiliation: | cluster name | list of (node name, id u32) | declared name |
  * accounts:    | list of (path, content) |
+ *
+ * logs:        | log | attendance | for each merge: log | for the takeover: log, attendance |
+ * log:         | list of (id u64, after u64, up to u64, replayed u8) |
+ * attendance:  | behind: list of u32 | fenced: list of u32 | majority: list of u32 | time u32 |
  * </pre>
  *
- * Release 0.2.0 neither writes nor reads the addition. A takeover without a branch is only there.
+ * Release 0.2.0 neither writes nor reads the addition, and release 0.3.0 not the logs. A takeover without a branch is only in the addition.
  */
 public final class LineageCodec {
     private static final int MAGIC = 0x514C4E31;
@@ -90,6 +94,13 @@ public final class LineageCodec {
                 writeCopy(to, new Copy(last.provenance(), last.affiliation(), last.branch()));
             });
             out.writeLong(lineage.forgotten());
+            writeRecords(out, lineage.provenance());
+            for (var merge : lineage.merges()) {
+                writeLog(out, merge.branches());
+            }
+            for (var last : takeover) {
+                writeRecords(out, last.provenance());
+            }
             out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
         } catch (IOException e) {
             throw new AssertionError("writing to memory cannot fail", e);
@@ -108,14 +119,15 @@ public final class LineageCodec {
                 throw new MalformedException("unknown format");
             }
             var standing = readConstant(in, Lineage.Standing.values());
-            var met = Set.copyOf(readAll(in, DataInputStream::readInt));
+            var met = readNodes(in);
             var branch = readOptional(in, LineageCodec::readBranch);
             var merges = readAll(in, LineageCodec::readMerge);
             var takeover = readOptional(
                     in,
                     from -> new Takeover(readText(from), readBranch(from), readText(from), Provenance.UNKNOWN, null));
             var lineage = new Lineage(standing, met, branch, merges, takeover, Provenance.UNKNOWN, null, 0);
-            return in.available() == 0 ? lineage : readAddition(in, lineage);
+            lineage = in.available() == 0 ? lineage : readAddition(in, lineage);
+            return in.available() == 0 ? lineage : readLogs(in, lineage);
         } catch (IOException e) {
             throw new MalformedException("invalid content: " + e);
         }
@@ -143,6 +155,59 @@ public final class LineageCodec {
                 copy.provenance(),
                 copy.affiliation(),
                 in.readLong());
+    }
+
+    private static Lineage readLogs(DataInputStream in, Lineage lineage) throws IOException {
+        var next = lineage.with(readRecords(in, lineage.provenance()));
+        var merges = new ArrayList<Merge>();
+        for (var merge : lineage.merges()) {
+            merges.add(merge.with(readLog(in)));
+        }
+        var last = lineage.takeover();
+        return next.with(merges)
+                .withTakeover(
+                        last == null
+                                ? null
+                                : new Takeover(
+                                        last.digest(),
+                                        last.branch(),
+                                        last.mergeId(),
+                                        readRecords(in, last.provenance()),
+                                        last.affiliation()));
+    }
+
+    private static void writeRecords(DataOutputStream out, Provenance provenance) throws IOException {
+        writeLog(out, provenance.branches());
+        var attendance = provenance.attendance();
+        for (var nodes : List.of(attendance.behind(), attendance.fenced(), attendance.majority())) {
+            writeAll(out, new TreeSet<>(nodes), DataOutputStream::writeInt);
+        }
+        out.writeInt(attendance.majoritySeconds());
+    }
+
+    private static Provenance readRecords(DataInputStream in, Provenance provenance) throws IOException {
+        return provenance
+                .with(readLog(in))
+                .with(new Attendance(readNodes(in), readNodes(in), readNodes(in), in.readInt()));
+    }
+
+    private static Set<Integer> readNodes(DataInputStream in) throws IOException {
+        return Set.copyOf(readAll(in, DataInputStream::readInt));
+    }
+
+    private static void writeLog(DataOutputStream out, BranchLog log) throws IOException {
+        writeAll(out, log.segments(), (to, segment) -> {
+            to.writeLong(segment.id());
+            to.writeLong(segment.after());
+            to.writeLong(segment.upTo());
+            to.writeBoolean(segment.replayed());
+        });
+    }
+
+    private static BranchLog readLog(DataInputStream in) throws IOException {
+        return new BranchLog(readAll(
+                in,
+                from -> new BranchLog.Segment(from.readLong(), from.readLong(), from.readLong(), from.readBoolean())));
     }
 
     private static void writeCopy(DataOutputStream out, Copy copy) throws IOException {

@@ -11,8 +11,10 @@ import java.util.Map;
  * @param edits to be replayed: deletions from the leaves up, then the rest from the root down
  * @param conflicts found so far
  * @param bases for the edits of account files, the content from which both sides started, if it is known
+ * @param branches what the winning copy includes once the merge is complete
  */
-public record Merge(String id, List<Edit> edits, List<Conflict> conflicts, Map<String, Content> bases) {
+public record Merge(
+        String id, List<Edit> edits, List<Conflict> conflicts, Map<String, Content> bases, BranchLog branches) {
     /** Sets a path to {@code wanted}, provided that it still is {@code expected}. */
     public record Edit(String path, Fingerprint expected, Content wanted) {}
 
@@ -23,6 +25,21 @@ public record Merge(String id, List<Edit> edits, List<Conflict> conflicts, Map<S
         bases = Map.copyOf(bases);
     }
 
+    /** Creates a merge that adds no branch to the log. */
+    public Merge(String id, List<Edit> edits, List<Conflict> conflicts, Map<String, Content> bases) {
+        this(id, edits, conflicts, bases, BranchLog.EMPTY);
+    }
+
+    /** Returns the entry for the log that shows that a node has completed this merge. */
+    public BranchLog.Segment receipt(int node) {
+        return new BranchLog.Segment(BranchLog.id(id, node), 0, 1, true);
+    }
+
+    /** Returns this merge with other branches. */
+    public Merge with(BranchLog next) {
+        return new Merge(id, edits, conflicts, bases, next);
+    }
+
     /** Returns whether there is nothing to replay or to report. */
     public boolean isEmpty() {
         return edits.isEmpty() && conflicts.isEmpty();
@@ -30,13 +47,13 @@ public record Merge(String id, List<Edit> edits, List<Conflict> conflicts, Map<S
 
     /** Returns this merge with other edits. */
     public Merge with(List<Edit> remaining) {
-        return new Merge(id, remaining, conflicts, bases);
+        return new Merge(id, remaining, conflicts, bases, branches);
     }
 
     /** Returns this merge with one more conflict. */
     public Merge with(Conflict conflict) {
         var all = new ArrayList<>(conflicts);
         all.add(conflict);
-        return new Merge(id, edits, all, bases);
+        return new Merge(id, edits, all, bases, branches);
     }
 }

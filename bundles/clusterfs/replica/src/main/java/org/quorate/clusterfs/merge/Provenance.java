@@ -12,7 +12,7 @@ import org.quorate.clusterfs.tree.Tree;
  *     copy with confirmed changes after this version has acknowledged changes that this one lacks.
  * @param ringEnds the last version that the copy had in each earlier ring, oldest first
  */
-public record Provenance(Origin origin, long fork, List<Long> ringEnds) {
+public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLog branches, Attendance attendance) {
     /** Nothing is recorded: the database is empty, was imported, or was written by an older release. */
     public static final Provenance UNKNOWN = new Provenance(Origin.UNKNOWN, 0, List.of());
 
@@ -36,19 +36,41 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds) {
         ringEnds = List.copyOf(ringEnds.subList(Math.max(0, ringEnds.size() - MAX_RING_ENDS), ringEnds.size()));
     }
 
+    /** Creates a provenance as release 0.3.0 records it. */
+    public Provenance(Origin origin, long fork, List<Long> ringEnds) {
+        this(origin, fork, ringEnds, BranchLog.EMPTY, Attendance.UNKNOWN);
+    }
+
+    /** Returns this provenance with another log of branches. */
+    public Provenance with(BranchLog next) {
+        return new Provenance(origin, fork, ringEnds, next, attendance);
+    }
+
+    /** Returns this provenance with another attendance. */
+    public Provenance with(Attendance next) {
+        return new Provenance(origin, fork, ringEnds, branches, next);
+    }
+
+    /** Ends the open segment of the log at a version. */
+    public Provenance closedAt(long version) {
+        return with(branches.closedAt(version));
+    }
+
     /** Returns this provenance with another origin. */
     public Provenance with(Origin next) {
-        return new Provenance(next, fork, ringEnds);
+        return new Provenance(next, fork, ringEnds, branches, attendance);
     }
 
     /** Records a fork, unless there is an earlier one. A version of 0 changes nothing. */
     public Provenance forkedAt(long version) {
-        return version == 0 || (fork != 0 && fork <= version) ? this : new Provenance(origin, version, ringEnds);
+        return version == 0 || (fork != 0 && fork <= version)
+                ? this
+                : new Provenance(origin, version, ringEnds, branches, attendance);
     }
 
     /** Returns this provenance without a fork. */
     public Provenance confirmed() {
-        return new Provenance(origin, 0, ringEnds);
+        return new Provenance(origin, 0, ringEnds, branches, attendance);
     }
 
     /** Records that the version is raised, if that moves the copy to another ring. */
@@ -59,7 +81,7 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds) {
         var ends = new ArrayList<>(ringEnds);
         ends.removeIf(end -> Tree.ring(end) >= Tree.ring(from));
         ends.add(from);
-        return new Provenance(origin, fork, ends);
+        return new Provenance(origin, fork, ends, branches, attendance);
     }
 
     /** Combines what two nodes know about the same copy. */
@@ -67,7 +89,9 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds) {
         return new Provenance(
                         origin.compareTo(other.origin) >= 0 ? origin : other.origin,
                         fork,
-                        ringEnds.size() >= other.ringEnds.size() ? ringEnds : other.ringEnds)
+                        ringEnds.size() >= other.ringEnds.size() ? ringEnds : other.ringEnds,
+                        branches.and(other.branches),
+                        attendance.and(other.attendance))
                 .forkedAt(other.fork);
     }
 

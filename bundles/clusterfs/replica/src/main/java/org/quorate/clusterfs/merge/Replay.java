@@ -111,7 +111,8 @@ public final class Replay {
             conflicts.addAll(blocked);
             remaining.clear();
         }
-        return new Batch(new Merge(merge.id(), remaining, conflicts, merge.bases()), List.copyOf(steps));
+        return new Batch(
+                new Merge(merge.id(), remaining, conflicts, merge.bases(), merge.branches()), List.copyOf(steps));
     }
 
     /** Handles a path that the winning side has changed too. Returns the edit that remains, or null. */

@@ -34,9 +34,13 @@ final class ThreeWay {
     private final long common;
 
     private final Set<Integer> guestsDeleted = new HashSet<>();
+    private final Set<Integer> arrivals = new HashSet<>();
     private final List<Edit> edits = new ArrayList<>();
     private final List<Conflict> conflicts = new ArrayList<>();
     private final Map<String, Content> bases = new HashMap<>();
+
+    /** Whether a change is left to a winning node that has applied it, and may have yet to replay it. */
+    private boolean delegated;
 
     private ThreeWay(Defeat defeat, Branch branch) {
         this.defeat = defeat;
@@ -72,7 +76,23 @@ final class ThreeWay {
         deleted.forEach(this::deleted);
         written.sort(Comparator.comparing(Entry::path));
         written.forEach(this::written);
-        return new Merge(defeat.id(), edits, conflicts, bases);
+        edits.removeIf(this::isHalfOfAMove);
+        var merge = new Merge(defeat.id(), edits, conflicts, bases);
+        // Other nodes skip what the log includes, so it must not get a change that this merge has left out.
+        return delegated || !defeat.isCoveredBy(branch)
+                ? merge
+                : merge.with(defeat.ownProvenance()
+                        .branches()
+                        .replayedInto(defeat.winnerProvenance().branches()));
+    }
+
+    /** Returns whether an edit deletes a guest that has only moved, and whose arrival is not replayed because the winner has had it. */
+    private boolean isHalfOfAMove(Edit edit) {
+        var guest = GuestConfig.of(edit.path());
+        return guest != null
+                && !edit.wanted().exists()
+                && own.guests().config(guest.id()) != null
+                && !arrivals.contains(guest.id());
     }
 
     private boolean isFromBranch(@Nullable Entry theirs) {
@@ -116,6 +136,10 @@ final class ThreeWay {
         if (!older && isContained(entry.version())) {
             return;
         }
+        var guest = GuestConfig.of(path);
+        if (guest != null) {
+            arrivals.add(guest.id());
+        }
         boolean unchanged = fromBranch || found.equals(base);
         if (AccountMerge.PATHS.contains(path) && (unchanged || theirs != null)) {
             // If the winner's nodes applied a part of the branch, the two versions have a later base than the recorded
@@ -138,7 +162,9 @@ final class ThreeWay {
     }
 
     private boolean isContained(long version) {
-        return version <= common || branch.wasAppliedBy(winners, version);
+        boolean applied = version > common && branch.wasAppliedBy(winners, version);
+        delegated |= applied;
+        return version <= common || applied;
     }
 
     /** The side that fenced this one may be running the guest where its own copy has it. */

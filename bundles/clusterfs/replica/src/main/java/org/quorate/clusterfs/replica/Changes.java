@@ -31,8 +31,16 @@ final class Changes {
     private final Divergence divergence;
     private final Merger merger;
     private final Durability durability;
+    private final Survivorship survivorship;
 
-    Changes(ReplicaState state, LockTimers locks, Divergence divergence, Merger merger, Durability durability) {
+    Changes(
+            ReplicaState state,
+            LockTimers locks,
+            Divergence divergence,
+            Merger merger,
+            Durability durability,
+            Survivorship survivorship) {
+        this.survivorship = survivorship;
         this.state = state;
         this.locks = locks;
         this.divergence = divergence;
@@ -60,7 +68,9 @@ final class Changes {
     private void apply(Member sender, Frame.Normal frame, Effects effects) {
         if (!state.votes.quorate()) {
             drop(sender, frame, Errno.EACCES, effects);
-            state.move(new Phase.Behind(), "a change of " + sender + " was received without quorum", effects);
+            if (state.members.size() > 1) { // another member may have had quorum, and applied it
+                state.move(new Phase.Behind(), "a change of " + sender + " was received without quorum", effects);
+            }
             return;
         }
         Operation operation;
@@ -81,6 +91,7 @@ final class Changes {
                 locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(own, frame.count(), applied));
                 durability.applied(change, sender, effects);
+                survivorship.applied(applied, effects);
                 if (own) {
                     merger.made(change, applied, effects);
                 }

@@ -8,7 +8,7 @@ import java.util.Set;
  * node had stored them. Its vote could then form a majority without those changes, so it waits until it has adopted a complete copy. A node
  * also waits until it is in the group, because it may be the only member with a change.
  */
-public final class Completeness {
+final class Completeness {
     private long reached;
     private Set<Integer> witnesses = Set.of();
     private boolean complete;

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.Attendance;
 import org.quorate.clusterfs.merge.Branch;
+import org.quorate.clusterfs.merge.BranchLog;
 import org.quorate.clusterfs.merge.Defeat;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Lineage.Standing;
@@ -20,13 +23,14 @@ import org.quorate.clusterfs.merge.Provenance.Origin;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Ancestry;
+import org.quorate.clusterfs.wire.Frame;
 
 /**
  * Maintains a replica's {@link Lineage}. A change is protected in one of two ways: a majority confirms its ring, so that
  * its version outranks all older copies; or it is part of a branch, so that it is merged if another copy wins.
  */
 final class Divergence {
-    private static final String FENCE_RECORDS = "ha/fenced";
+    static final String FENCE_RECORDS = "ha/fenced/";
 
     /** The version of a new pmxcfs database into which {@code corosync.conf} was imported. */
     private static final long FRESH_PMXCFS_VERSION = 3;
@@ -39,6 +43,9 @@ final class Divergence {
     private boolean saved;
     private boolean withPmxcfs;
     private boolean awaitsChange;
+
+    /** The version with which the last round has ended. */
+    private long roundVersion;
 
     /** The nodes of the last majority that this process has confirmed. */
     private Set<Integer> majority = Set.of();
@@ -154,12 +161,101 @@ final class Divergence {
             next = withoutBranch(next);
         }
         var branch = next.branch();
+        if (branch != null && !next.provenance().branches().isOpen()) {
+            next = including(next, segment(state.self, base.version(), BranchLog.OPEN, effects));
+            for (var other : state.others()) { // the ids by which this node can later tell what the others still have
+                next = including(next, segment(other, roundVersion - 1, roundVersion, effects));
+            }
+        }
         update(
                 branch == null
                         ? next
                         : next.with(branch.joinedBy(
                                 others, tree.version(), effects.now().seconds())),
                 effects);
+    }
+
+    /**
+     * Returns a segment whose id all members derive alike, because a node's copy has one history from one round to the next. A node that is
+     * alone adds its monotonic clock: in local mode it has no node id, and the time of day may be the same after each boot.
+     */
+    private BranchLog.Segment segment(Member member, long after, long upTo, Effects effects) {
+        var round = state.epoch;
+        long salt = state.members.size() == 1 ? effects.now().nanos() : roundVersion;
+        long id =
+                BranchLog.id(round.counter(), round.timeSeconds(), round.nodeId(), round.pid(), member.nodeId(), salt);
+        return new BranchLog.Segment(id, after, upTo, false);
+    }
+
+    private static Lineage including(Lineage lineage, BranchLog.Segment segment) {
+        return lineage.with(
+                lineage.provenance().with(lineage.provenance().branches().with(segment)));
+    }
+
+    /**
+     * Records how much of the other members' branches this copy has, before the membership changes. Safe: a member's report follows the
+     * changes that it covers, so both copies are the same up to there.
+     */
+    void sharedWith(Map<Member, Long> stored, Effects effects) {
+        var branch = lineage.branch();
+        if (branch != null && state.isSynced()) {
+            var next = lineage;
+            for (var member : stored.entrySet()) {
+                if (member.getValue() > roundVersion) {
+                    next = including(next, segment(member.getKey(), roundVersion, member.getValue(), effects));
+                }
+            }
+            update(next, effects);
+        }
+    }
+
+    /** Ends this node's segment, because a round gives the next changes another one. */
+    void roundBegins() {
+        lineage = lineage.with(lineage.provenance().closedAt(state.tree.version()));
+    }
+
+    /** Records that a member has replayed branches into this copy. */
+    void merged(Member sender, Frame.Merged merged, Effects effects) {
+        if (state.isSynced() && state.synced.contains(sender) && merged.epoch().equals(state.epoch)) {
+            var provenance = lineage.provenance();
+            update(lineage.with(provenance.with(provenance.branches().and(merged.branches()))), effects);
+        }
+    }
+
+    /** Removes the oldest pending merge, whose changes are all acknowledged. */
+    void completeMerge(Effects effects) {
+        var pending = lineage.merges();
+        var merge = pending.getFirst();
+        update(
+                announced(
+                        lineage.with(pending.subList(1, pending.size())),
+                        merge.branches().with(merge.receipt(state.self.nodeId())),
+                        effects),
+                effects);
+    }
+
+    /** The other members must store these branches too, because this node may be restored from an image that lacks them. */
+    private Lineage announced(Lineage next, BranchLog replayed, Effects effects) {
+        if (replayed.segments().isEmpty()) {
+            return next;
+        }
+        effects.add(new ReplicaEffect.Send(new Frame.Merged(effects.now().seconds(), state.epoch, replayed)));
+        return next.with(next.provenance().with(next.provenance().branches().and(replayed)));
+    }
+
+    /** Drops the merges that this node has already completed. They are pending again if it was restored from an image. */
+    private List<Merge> unfinished(List<Merge> merges, Provenance winner) {
+        return merges.stream()
+                .filter(merge -> !winner.branches()
+                        .has(merge.receipt(state.self.nodeId()).id()))
+                .toList();
+    }
+
+    /** Stores another attendance. */
+    void record(Attendance attendance, Effects effects) {
+        if (!standalone) {
+            update(lineage.with(lineage.provenance().with(attendance)), effects);
+        }
     }
 
     /** Returns the lineage of a copy that this cluster uses, with at least the given origin. */
@@ -175,8 +271,8 @@ final class Divergence {
         return origin() == Origin.OUTSIDE && !Origins.isEmpty(state.tree) ? Lineage.NEW : lineage;
     }
 
-    private static Lineage withoutBranch(Lineage lineage) {
-        return lineage.with((Branch) null).with(lineage.provenance().confirmed());
+    private Lineage withoutBranch(Lineage last) {
+        return last.with((Branch) null).with(last.provenance().confirmed().closedAt(state.tree.version()));
     }
 
     /** Returns the copy before this node's oldest change that is not acknowledged. */
@@ -191,7 +287,13 @@ final class Divergence {
         majority = ids(state.members);
         if (!standalone) {
             var next = inUse(Origin.CLUSTER).with(Standing.ESTABLISHED);
-            update(next.with(next.provenance().raised(state.tree.version(), raised.version())), effects);
+            var provenance =
+                    next.provenance().closedAt(state.tree.version()).raised(state.tree.version(), raised.version());
+            update(
+                    next.with(provenance.with(provenance
+                            .attendance()
+                            .confirmedBy(majority, effects.now().seconds()))),
+                    effects);
         }
         state.raise(raised, effects);
     }
@@ -210,6 +312,7 @@ final class Divergence {
             update(origins.affiliated(withoutForeignPast().with(verdict.provenance()), state.tree), effects);
         }
         state.raise(state.tree.atLeast(verdict.minimumVersion()), effects);
+        roundVersion = state.tree.version();
     }
 
     /** Keeps the changes that the winner lacks when its copy replaces this one. Returns whether the history must keep a snapshot. */
@@ -218,15 +321,22 @@ final class Divergence {
         var winners = ids(verdict.synced());
         var next = withoutForeignPast();
         var branch = Origins.isEmpty(own) ? null : next.branch();
+        var ownLog = next.provenance().branches();
         for (var member : verdict.ancestries().entrySet()) {
             if (branch != null && !member.getKey().equals(state.self)) {
                 branch = branch.forgottenBy(
                         member.getKey().nodeId(), member.getValue().forgotten());
+                if (member.getValue().evidence() != null && !ownLog.segments().isEmpty()) {
+                    branch = branch.keptBy(
+                            member.getKey().nodeId(),
+                            member.getValue().provenance().branches().reachIn(ownLog));
+                }
             }
         }
         if (Origins.isEmpty(own)) { // a reinstalled node does not know what it had
             next = next.forgetting(winner.version());
         }
+        assert !lineage.provenance().branches().isOpen() : "a round ends the segment before the copies are compared";
         var defeat = new Defeat(
                 state.self.nodeId(),
                 own,
@@ -237,7 +347,8 @@ final class Divergence {
                 verdict.provenance(),
                 winners);
         var merge = defeat.merge();
-        var merges = new ArrayList<>(next.merges());
+        var merges = new ArrayList<>(unfinished(next.merges(), verdict.provenance()));
+        roundVersion = winner.version();
         if (!merge.isEmpty() && !standalone) {
             merges.add(merge);
             effects.add(new ReplicaEffect.Report(
@@ -259,7 +370,7 @@ final class Divergence {
                 .with(merges)
                 .with(verdict.provenance()
                         .forkedAt(continued == null ? 0 : lineage.provenance().fork()));
-        next = origins.affiliated(next, winner);
+        next = origins.affiliated(merge.isEmpty() ? announced(next, merge.branches(), effects) : next, winner);
         effects.add(new ReplicaEffect.Save(next.withTakeover(takeover)));
         lineage = next; // the host stores the winning copy before any later lineage
         return defeat.hasDiverged();
@@ -270,7 +381,7 @@ final class Divergence {
         update(lineage.with(merges), effects);
     }
 
-    Ancestry ancestry() {
+    Ancestry ancestry(Set<Integer> witnessed) {
         var directory = state.tree.find(FENCE_RECORDS);
         var records = directory == null ? List.<Entry>of() : state.tree.children(directory.inode());
         var origin = origin();
@@ -279,7 +390,9 @@ final class Divergence {
                 origins.identity().nodeName(),
                 records.stream().collect(Collectors.toMap(Entry::name, Entry::version)),
                 majority,
-                lineage.forgotten());
+                lineage.forgotten(),
+                new Ancestry.Evidence(
+                        records.stream().collect(Collectors.toMap(Entry::name, Entry::mtimeSeconds)), witnessed));
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ final class Durability {
 
     private long flushedSerial;
     private long progressNanos;
+
+    /** The polls in a row at which the other members were waiting for a commit of this node that had taken a second or more. */
+    private int slowPolls;
 
     /** The version at which all members confirmed their ring; 0 if they have not. */
     private long confirmedVersion;
@@ -97,6 +101,19 @@ final class Durability {
         return List.copyOf(older);
     }
 
+    /** Returns what each other member has reported as stored since the last round. */
+    Map<Member, Long> storedVersions() {
+        var versions = new TreeMap<Member, Long>();
+        reports.forEach((member, report) -> versions.put(member, Math.min(report.version(), state.tree.version())));
+        versions.remove(state.self);
+        return versions;
+    }
+
+    /** Asks all members for a report, and returns false if this node must store its lineage first. */
+    boolean callRoll(Effects effects) {
+        return divergence.lineage() == requestedLineage && sent.callRoll(effects);
+    }
+
     /** Returns whether members with a majority of the votes are present, so that not all of them need to store a change. */
     boolean hasMajority() {
         return state.votes.isMajority(reports.keySet());
@@ -142,6 +159,7 @@ final class Durability {
 
     void flushed(Checkpoint checkpoint, Effects effects) {
         flushedSerial = checkpoint.serial();
+        slowPolls = effects.now().nanos() - progressNanos < POLL_NANOS ? 0 : slowPolls;
         progressNanos = effects.now().nanos();
         if (!state.isSynced() || checkpoint.serial() < firstValidSerial) {
             return;
@@ -152,6 +170,11 @@ final class Durability {
 
     void reported(Member sender, Frame.Stored report, Effects effects) {
         var known = reports.get(sender);
+        if (sender.equals(state.self)
+                && report.kind() != Kind.REPLY
+                && report.epoch().equals(state.epoch)) {
+            sent.delivered();
+        }
         if (known == null || sender.equals(state.self) || !report.epoch().equals(state.epoch)) {
             return;
         }
@@ -168,6 +191,8 @@ final class Durability {
         }
         if (report.kind() == Kind.REQUEST) {
             sent.requested(report.version(), effects);
+        } else if (report.kind() == Kind.ROLL_CALL) {
+            sent.answerRollCall(effects);
         }
     }
 
@@ -194,6 +219,7 @@ final class Durability {
         }
         long own = reports.getOrDefault(state.self, Report.NONE).version();
         durableVersion = older.isEmpty() ? Math.min(own, storedSafely()) : own;
+        assert durableVersion <= state.tree.version() : "only an applied change can be acknowledged";
         sent.watch(durableVersion, effects);
     }
 
@@ -225,18 +251,27 @@ final class Durability {
         return 0;
     }
 
-    /** Leaves the group if the store has stalled, the others must wait for it, and they can write without this node. */
+    /** Leaves the group if the store has stalled or stays slow, the others must wait for it, and they can write without this node. */
     void pollStore(Effects effects) {
         if (flushedSerial == requested.serial() || state.members.size() < 2) {
             return;
         }
-        boolean stalled = effects.now().nanos() - progressNanos >= STALL_SECONDS * 1_000_000_000L;
+        long busyNanos = effects.now().nanos() - progressNanos;
+        // If all disks are slow, no member gains anything by leaving.
+        long own = reports.getOrDefault(state.self, Report.NONE).version();
+        if (busyNanos >= POLL_NANOS
+                && storedVersions().values().stream().allMatch(version -> version > own && version >= urgentVersion)) {
+            slowPolls++;
+        }
+        boolean stalled = busyNanos >= STALL_SECONDS * 1_000_000_000L;
         boolean blocks = state.isWritable() && older.isEmpty() && !state.votes.isMajority(state.others());
-        if (stalled && blocks && state.isDispensable()) {
+        if ((stalled || slowPolls >= STALL_SECONDS) && blocks && state.isDispensable()) {
             effects.add(new ReplicaEffect.Stalled());
             state.leave(
-                    "the database has stored nothing for " + STALL_SECONDS
-                            + " s, and the other members need not wait for it",
+                    (stalled
+                                    ? "the database has stored nothing for " + STALL_SECONDS + " s"
+                                    : "the database is much slower than those of the other members")
+                            + ", and the other members need not wait for it",
                     effects);
         } else {
             state.arm(ReplicaTimer.STORE, POLL_NANOS, effects);
@@ -246,6 +281,7 @@ final class Durability {
     /** Forgets the checkpoints of an earlier stay in the group, which the host may never report. */
     void joining() {
         flushedSerial = requested.serial();
+        slowPolls = 0;
         state.disarm(ReplicaTimer.STORE);
         restart(List.of(), List.of());
     }

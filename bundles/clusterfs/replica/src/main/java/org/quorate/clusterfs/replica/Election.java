@@ -3,6 +3,7 @@ package org.quorate.clusterfs.replica;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.merge.Provenance.Origin;
@@ -63,25 +64,71 @@ record Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> 
         return provenance(member).origin();
     }
 
-    /**
-     * Returns whether another copy records, since its fork, that a holder of this member's copy was fenced. That is outdated if the
-     * holder has since been part of a majority without the nodes of the other copy.
-     */
+    /** Returns whether another copy has a record that a holder of this member's copy was fenced, and that record is not outdated. */
     boolean isFenced(Member member) {
         return isRanked()
                 && summaries.keySet().stream()
-                        .filter(other -> ancestry(other).provenance().fork() != 0)
-                        .anyMatch(other ->
-                                holders(member).stream().anyMatch(holder -> isFencedBy(ancestry(holder), other)));
+                        .anyMatch(other -> holders(member).stream()
+                                .anyMatch(holder -> knowsOfFence(other, holder) && !hasReturnedSince(holder, other)));
     }
 
-    private boolean isFencedBy(Ancestry victim, Member other) {
-        long record = ancestry(other).fenceRecords().getOrDefault(victim.node(), 0L);
-        return record > ancestry(other).provenance().fork()
-                && record > victim.fenceRecords().getOrDefault(victim.node(), 0L)
-                && (victim.majority().isEmpty()
-                        || holders(other).stream()
-                                .anyMatch(holder -> victim.majority().contains(holder.nodeId())));
+    /** Returns whether a copy has a fencing record of a member, from the time after their copies have diverged. */
+    private boolean knowsOfFence(Member other, Member victim) {
+        long fork = ancestry(other).provenance().fork();
+        if (fork != 0) {
+            return newRecord(other, victim) > fork;
+        }
+        // The record of a majority counts against a branch that has not changed since. A later change may be a rescue.
+        long victimsFork = ancestry(victim).provenance().fork();
+        return hasEvidence()
+                && victimsFork != 0
+                && newRecord(other, victim) > victimsFork
+                && !isLater(summary(victim).rootMtimeSeconds(), recordSeconds(other, victim));
+    }
+
+    /**
+     * Returns whether a fenced member has since been part of a majority without the nodes of the other copy, or has fenced one of them in
+     * turn. A process that still runs has started after it was fenced. Otherwise only the clocks can order the two histories. A wrong clock
+     * loses nothing, because the loser replays its changes.
+     */
+    private boolean hasReturnedSince(Member victim, Member other) {
+        if (excludes(ancestry(victim).majority(), other)) {
+            return true;
+        }
+        if (!hasEvidence()) {
+            return false;
+        }
+        int fenced = recordSeconds(other, victim);
+        var attendance = provenance(victim).attendance();
+        return (excludes(attendance.majority(), other) && isLater(attendance.majoritySeconds(), fenced))
+                || holders(other).stream()
+                        .anyMatch(holder ->
+                                newRecord(victim, holder) > 0 && isLater(recordSeconds(victim, holder), fenced));
+    }
+
+    /** All members must reach the same verdict, so a member of release 0.3.0 makes all ignore what it does not read. */
+    private boolean hasEvidence() {
+        return summaries.keySet().stream().allMatch(member -> ancestry(member).evidence() != null);
+    }
+
+    private boolean excludes(Set<Integer> majority, Member other) {
+        return !majority.isEmpty() && holders(other).stream().noneMatch(holder -> majority.contains(holder.nodeId()));
+    }
+
+    /** Returns the version of a member's record of the victim, if the victim's own copy lacks it; otherwise 0. */
+    private long newRecord(Member member, Member victim) {
+        var node = ancestry(victim).node();
+        long record = ancestry(member).fenceRecords().getOrDefault(node, 0L);
+        return record > ancestry(victim).fenceRecords().getOrDefault(node, 0L) ? record : 0;
+    }
+
+    private int recordSeconds(Member member, Member victim) {
+        var evidence = Objects.requireNonNull(ancestry(member).evidence());
+        return evidence.fenceSeconds().getOrDefault(ancestry(victim).node(), 0);
+    }
+
+    private static boolean isLater(int seconds, int than) {
+        return Integer.compareUnsigned(seconds, than) > 0;
     }
 
     /** Returns the members that have the same copy as this one. */

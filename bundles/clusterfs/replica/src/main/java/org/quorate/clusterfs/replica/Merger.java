@@ -87,10 +87,9 @@ final class Merger {
     }
 
     private void finish(Merge merge, Effects effects) {
-        var pending = divergence.lineage().merges();
-        var stored = pending.getFirst();
+        var stored = divergence.lineage().merges().getFirst();
         int paths = stored.edits().size() + stored.conflicts().size();
-        divergence.pending(pending.subList(1, pending.size()), effects);
+        divergence.completeMerge(effects);
         effects.add(
                 new ReplicaEffect.Merged(merge.id(), paths, merge.conflicts().size()));
         sent.clear();

@@ -21,6 +21,7 @@ import org.quorate.clusterfs.wire.FrameCodec;
  *   <li>{@link Synchronization} brings the members to the copy that wins the {@link Election}, with a {@link SnapshotTransfer} if needed;
  *   <li>{@link Durability} determines which changes may be acknowledged;
  *   <li>{@link Divergence} tracks the changes that no majority confirms, and {@link Merger} replays them if another copy wins;
+ *   <li>{@link Survivorship} knows whether an absent node may have a newer copy;
  *   <li>{@link Verification} compares checksums.
  * </ul>
  */
@@ -31,6 +32,8 @@ public final class Replica {
     private final Merger merger;
     private final Durability durability;
     private final Changes changes;
+    private final Survivorship survivorship;
+    private final ReturnedLocks returnedLocks;
     private final SnapshotTransfer transfer;
     private final Verification verification;
     private final Synchronization synchronization;
@@ -57,11 +60,22 @@ public final class Replica {
         divergence = new Divergence(state, setup);
         merger = new Merger(divergence);
         durability = new Durability(state, divergence);
-        changes = new Changes(state, locks, divergence, merger, durability);
+        survivorship = new Survivorship(state, divergence, durability, setup.identity());
+        returnedLocks = new ReturnedLocks(state);
+        changes = new Changes(state, locks, divergence, merger, durability, survivorship);
         transfer = new SnapshotTransfer(state, policy);
         verification = new Verification(state);
-        synchronization =
-                new Synchronization(state, changes, divergence, durability, transfer, verification, locks, merger);
+        synchronization = new Synchronization(
+                state,
+                changes,
+                divergence,
+                durability,
+                transfer,
+                verification,
+                locks,
+                merger,
+                survivorship,
+                returnedLocks);
     }
 
     /** Returns the current copy. */
@@ -120,6 +134,11 @@ public final class Replica {
         return !state.lacking().isEmpty();
     }
 
+    /** Returns what is known about the configured nodes that are not members; empty while the replica is not synchronized. */
+    public Optional<List<Absence>> absences() {
+        return state.isSynced() ? Optional.of(survivorship.absences()) : Optional.empty();
+    }
+
     /** Returns this process as a member of the group. */
     public Member self() {
         return state.self;
@@ -167,7 +186,9 @@ public final class Replica {
         if (isMerging()) {
             merger.proceed(state.tree, state.self, effects);
         }
+        returnedLocks.release(effects);
         if (!onlyChange || divergence.lineage() != lineage) {
+            survivorship.update(effects);
             durability.update(effects);
         }
         return effects.inOrder();
@@ -240,7 +261,11 @@ public final class Replica {
         var sync = synchronization;
         switch (frame) {
             case Frame.Normal normal -> changes.delivered(sender, normal, effects);
-            case Frame.Stored stored -> durability.reported(sender, stored, effects);
+            case Frame.Stored stored -> {
+                durability.reported(sender, stored, effects);
+                survivorship.reported(sender, stored);
+            }
+            case Frame.Merged merged -> divergence.merged(sender, merged, effects);
             case Frame.Foreign(int protocol) -> otherProtocol(sender, protocol, effects);
             case Frame.Confirm confirm -> sync.confirmed(sender, confirm, effects);
             case Frame.SyncStart start -> sync.roundStarted(sender, start, effects);
@@ -304,6 +329,6 @@ public final class Replica {
         }
         var why = sender + " uses protocol " + version + ", this node " + Frame.PROTOCOL + "; update this node";
         state.move(new Phase.Left(why), why, effects);
-        effects.add(new ReplicaEffect.Leave(why, true));
+        effects.add(new ReplicaEffect.Leave(why, ReplicaEffect.Leave.Return.NEVER));
     }
 }

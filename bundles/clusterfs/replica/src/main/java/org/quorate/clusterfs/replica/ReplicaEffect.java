@@ -73,8 +73,18 @@ public sealed interface ReplicaEffect {
     /** The mode has changed. Changes of this node may be sent in mode {@link Mode#SYNCED} only. */
     record Moved(Mode from, Mode to, String why) implements ReplicaEffect {}
 
-    /** Leave the group. Join again after a delay, unless the departure is permanent. */
-    record Leave(String why, boolean permanently) implements ReplicaEffect {}
+    /** Leave the group. */
+    record Leave(String why, Return returns) implements ReplicaEffect {
+        /** When the host joins the group again. */
+        public enum Return {
+            /** Without a delay. */
+            AT_ONCE,
+            /** After a delay that grows with each failure. */
+            LATER,
+            /** Not in this process. */
+            NEVER
+        }
+    }
 
     /** Log a warning for the operator. */
     record Report(String text) implements ReplicaEffect {}

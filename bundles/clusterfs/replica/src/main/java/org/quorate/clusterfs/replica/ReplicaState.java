@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.clusterfs.replica.ReplicaEffect.Leave.Return;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Epoch;
 
@@ -79,7 +80,13 @@ final class ReplicaState {
 
     void leave(String why, Effects effects) {
         move(new Phase.Left(why), why, effects);
-        effects.add(new ReplicaEffect.Leave(why, false));
+        effects.add(new ReplicaEffect.Leave(why, Return.LATER));
+    }
+
+    /** Causes a round. Nothing is wrong with this node, so it need not wait. */
+    void rejoin(String why, Effects effects) {
+        move(new Phase.Left(why), why, effects);
+        effects.add(new ReplicaEffect.Leave(why, Return.AT_ONCE));
     }
 
     /** Arms the timeout of a round. It is shortest on the lowest member, so that only one member acts. */

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -14,9 +15,26 @@ import java.util.stream.Collectors;
  * @param configured votes of all nodes of the cluster by node id, present or not; empty if they are not known
  * @param cast votes of the members of the ring, as counted; a node that abstains has none
  * @param spare the votes beyond the quorum, including those of a quorum device
+ * @param deviceVotes those of the quorum device, whether it casts them or not; 0 without one
  */
 public record RingVotes(
-        boolean quorate, long ring, Map<Integer, Integer> configured, Map<Integer, Integer> cast, int spare) {
+        boolean quorate,
+        long ring,
+        Map<Integer, Integer> configured,
+        Map<Integer, Integer> cast,
+        int spare,
+        int deviceVotes,
+        Device device) {
+    /** What the quorum device says about this ring. */
+    public enum Device {
+        /** It votes for this ring. */
+        FOR,
+        /** It is reachable and has not decided, so it votes for no other partition either. */
+        UNDECIDED,
+        /** It may vote for another partition, or there is none. */
+        OTHER
+    }
+
     /** The tally without a ring. */
     public static final RingVotes NONE = new RingVotes(false, 0, Map.of(), Map.of(), 0);
 
@@ -29,12 +47,18 @@ public record RingVotes(
         cast = Map.copyOf(cast);
     }
 
+    /** Creates the tally of a cluster without a quorum device. */
+    public RingVotes(
+            boolean quorate, long ring, Map<Integer, Integer> configured, Map<Integer, Integer> cast, int spare) {
+        this(quorate, ring, configured, cast, spare, 0, Device.OTHER);
+    }
+
     /** Returns the tally in which a node with a damaged or old copy does not count towards a majority. */
     public RingVotes without(int nodeId) {
         var others = new HashMap<>(configured);
         var own = others.remove(nodeId);
         others.put(NOBODY, own == null ? 0 : own);
-        return new RingVotes(quorate, ring, others, cast, spare);
+        return new RingVotes(quorate, ring, others, cast, spare, deviceVotes, device);
     }
 
     /**
@@ -53,6 +77,29 @@ public record RingVotes(
                 .map(id -> configured.getOrDefault(id, 0))
                 .sum();
         return present >= majority();
+    }
+
+    /** Returns whether these nodes and the device have more than half of all votes, so that no other partition can. */
+    boolean isExclusive(Set<Integer> nodes) {
+        int present = votesOf(nodes) + (device == Device.FOR ? deviceVotes : 0);
+        return quorate && 2 * present > votesOf(configured.keySet()) + deviceVotes;
+    }
+
+    /** Returns whether the other nodes can never have been quorate without one of these, even with the device's votes. */
+    boolean isIndispensable(Set<Integer> nodes) {
+        int all = votesOf(configured.keySet());
+        return 2 * votesOf(nodes) > all && 2 * votesOf(nodes) >= all + deviceVotes;
+    }
+
+    private int votesOf(Set<Integer> nodes) {
+        return nodes.stream().mapToInt(id -> configured.getOrDefault(id, 0)).sum();
+    }
+
+    /** Returns the configured nodes that are not among these. */
+    Set<Integer> others(Set<Integer> nodes) {
+        return configured.keySet().stream()
+                .filter(id -> id != NOBODY && !nodes.contains(id))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the smallest number of votes that is more than half of the configured ones. */

@@ -27,6 +27,9 @@ final class StoreReports {
 
     private boolean enabled;
 
+    /** How many announcements of this node are not delivered yet. */
+    private int underWay;
+
     /** The last flush; null until the current lineage is stored. */
     private @Nullable Checkpoint stored;
 
@@ -53,6 +56,7 @@ final class StoreReports {
     /** Starts again after a membership change, after which all members announce what they store. */
     void restart(boolean allUnderstand) {
         enabled = allUnderstand;
+        underWay = 0;
         stored = null;
         waiting.clear();
         ownVersion = 0;
@@ -97,6 +101,25 @@ final class StoreReports {
                     new ReplicaEffect.Reply(List.copyOf(waiting.keySet()), report(checkpoint, Kind.REPLY, effects)));
         }
         waiting.values().removeIf(version -> version <= checkpoint.version());
+    }
+
+    /** Sends a roll call, and returns false if the current lineage is not stored yet. */
+    boolean callRoll(Effects effects) {
+        if (stored != null) {
+            announce(stored, Kind.ROLL_CALL, effects);
+        }
+        return stored != null;
+    }
+
+    /** An announcement that is under way, or that waits for the lineage, follows the call in the order and so answers it. */
+    void answerRollCall(Effects effects) {
+        if (state.isSynced() && stored != null && underWay == 0) {
+            announce(stored, Kind.ANNOUNCEMENT, effects);
+        }
+    }
+
+    void delivered() {
+        underWay = Math.max(0, underWay - 1);
     }
 
     void replied(long version) {
@@ -144,6 +167,7 @@ final class StoreReports {
 
     private void announce(Checkpoint checkpoint, Kind kind, Effects effects) {
         announcedVersion = checkpoint.version();
+        underWay++;
         effects.add(new ReplicaEffect.Send(report(checkpoint, kind, effects)));
     }
 

@@ -17,8 +17,8 @@ import org.quorate.clusterfs.wire.Frame;
  * all elect the same leader, and the leader sends what the others lack. Members other than pmxcfs then confirm their ring.
  */
 final class Synchronization {
-    /** How long a node that missed changes waits for a round after quorum has returned. */
-    private static final long BEHIND_NANOS = 5_000_000_000L;
+    /** How long a node that missed changes waits for a round after quorum has returned. A node that has brought it may be joining. */
+    private static final long BEHIND_NANOS = 250_000_000L;
 
     /** How long acknowledgements wait for the confirmation of the ring. Then a branch protects them. */
     private static final long CONFIRM_NANOS = 1_000_000_000L;
@@ -34,6 +34,8 @@ final class Synchronization {
     private final Verification verification;
     private final LockTimers locks;
     private final Merger merger;
+    private final Survivorship survivorship;
+    private final ReturnedLocks returnedLocks;
     private long extendedNanos;
 
     Synchronization(
@@ -44,7 +46,9 @@ final class Synchronization {
             SnapshotTransfer transfer,
             Verification verification,
             LockTimers locks,
-            Merger merger) {
+            Merger merger,
+            Survivorship survivorship,
+            ReturnedLocks returnedLocks) {
         this.state = state;
         this.changes = changes;
         this.divergence = divergence;
@@ -53,6 +57,8 @@ final class Synchronization {
         this.verification = verification;
         this.locks = locks;
         this.merger = merger;
+        this.survivorship = survivorship;
+        this.returnedLocks = returnedLocks;
     }
 
     /** Forgets the members, because this node joins or becomes a learner. */
@@ -62,6 +68,7 @@ final class Synchronization {
         state.confirmation.clear();
         changes.clear();
         durability.joining();
+        survivorship.withdrawn();
     }
 
     void membershipChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
@@ -69,14 +76,17 @@ final class Synchronization {
         boolean member = changed.members().contains(state.self);
         boolean allSynced = state.confirmation.hasAll(members) && members.containsAll(changed.members());
         state.confirmation.clear();
+        survivorship.membersChanged();
         var staying = new ArrayList<>(changed.members());
         staying.removeAll(changed.joined());
+        divergence.sharedWith(durability.storedVersions(), effects);
         divergence.remaining(staying, effects);
         var why = changed.members().stream().map(Member::toString).collect(Collectors.joining(", ", "members ", ""));
         if (allSynced && member && changed.joined().isEmpty()) {
             continueWithoutRound(changed.members(), why, effects);
             return;
         }
+        divergence.roundBegins();
         state.epoch = state.nextEpoch(effects);
         verification.forget();
         changes.updateAborted(effects);
@@ -108,6 +118,11 @@ final class Synchronization {
         state.members.retainAll(remaining);
         state.synced.retainAll(remaining);
         durability.membersLeft();
+        if (state.phase instanceof Phase.Behind && state.members.size() == 1) {
+            // Safe: no remaining member has the dropped changes, and none was acknowledged without this node's report.
+            becomeSynced(why, divergence.acknowledged(), effects);
+            return;
+        }
         divergence.follow(divergence.acknowledged(), effects);
         state.move(state.phase, why, effects);
         verification.schedule(effects);
@@ -168,8 +183,8 @@ final class Synchronization {
                     "synchronisation continues without " + round.silent() + ", which sent no state; see its log"));
         }
         transfer.announce(effects);
-        effects.add(
-                new ReplicaEffect.Send(new Frame.Origin(effects.now().seconds(), state.epoch, divergence.ancestry())));
+        effects.add(new ReplicaEffect.Send(
+                new Frame.Origin(effects.now().seconds(), state.epoch, divergence.ancestry(survivorship.witnessed()))));
         describeCopy(round, effects);
         state.armSync(effects);
     }
@@ -225,6 +240,7 @@ final class Synchronization {
         if (round.hasPmxcfs()) {
             divergence.metPmxcfs(effects);
         }
+        survivorship.met(round, verdict);
         var older = round.olderMembers();
         durability.restart(
                 round.present().stream()
@@ -309,6 +325,7 @@ final class Synchronization {
             return;
         }
         boolean diverged = divergence.lost(result.tree(), round.verdict(), effects);
+        returnedLocks.adopting(result.put(), divergence.lineage().forgotten(), effects);
         effects.add(new ReplicaEffect.Replaced(state.tree, result.tree(), result.put(), result.removed(), diverged));
         state.tree = result.tree();
         locks.rebuild(state.tree, effects.now().nanos());
@@ -319,6 +336,7 @@ final class Synchronization {
 
     /** @param base where a branch starts, if the changes that follow need one */
     private void becomeSynced(String why, Tree base, Effects effects) {
+        assert state.synced.contains(state.self) : "a node is synchronized only with the copy of the group";
         var before = state.phase;
         state.phase = new Phase.Synced();
         divergence.follow(base, effects); // before the host acknowledges anything
@@ -349,7 +367,7 @@ final class Synchronization {
                 divergence.follow(divergence.acknowledged(), effects);
             }
             case Phase.Behind _
-            when state.votes.quorate() -> state.leave("quorum has returned, and changes were missed", effects);
+            when state.votes.quorate() -> state.rejoin("quorum has returned, and changes were missed", effects);
             case Phase.Start _, Phase.Behind _, Phase.Left _ -> {} // armed in an earlier phase
         }
     }

@@ -14,6 +14,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ServiceScope;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
@@ -175,6 +176,11 @@ public final class BundleTree implements ClusterTree {
     @Override
     public List<TreeProblem> problems() {
         return tree.problems();
+    }
+
+    @Override
+    public List<AbsentNode> absentNodes() {
+        return tree.absentNodes();
     }
 
     @Override

@@ -47,6 +47,7 @@ import org.quorate.spi.store.TreeStore;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.threads.Supervised;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
@@ -344,7 +345,14 @@ public final class ClusterTreeService implements ClusterTree {
         int spare = status.provider().equals(QuorumStatus.NO_PROVIDER)
                 ? status.totalVotes()
                 : status.totalVotes() - status.quorum();
-        setVotes(new RingVotes(status.quorate(), status.ring().sequence(), configured, cast, spare));
+        var device = status.device()
+                .map(known -> known.cast()
+                        ? RingVotes.Device.FOR
+                        : known.undecided() ? RingVotes.Device.UNDECIDED : RingVotes.Device.OTHER)
+                .orElse(RingVotes.Device.OTHER);
+        int deviceVotes = status.device().map(QuorumStatus.Device::votes).orElse(0);
+        setVotes(new RingVotes(
+                status.quorate(), status.ring().sequence(), configured, cast, spare, deviceVotes, device));
     }
 
     private void setVotes(RingVotes count) {
@@ -518,6 +526,11 @@ public final class ClusterTreeService implements ClusterTree {
     @Override
     public List<TreeProblem> problems() {
         return monitor.problems();
+    }
+
+    @Override
+    public List<AbsentNode> absentNodes() {
+        return AbsentNodes.of(services.configuration, host.absences());
     }
 
     @Override

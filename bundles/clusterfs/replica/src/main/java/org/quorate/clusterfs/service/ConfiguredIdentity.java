@@ -2,7 +2,9 @@ package org.quorate.clusterfs.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Cluster;
@@ -14,9 +16,14 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.NodeEntry;
+import org.quorate.node.NodeIdentity;
 
 /** Reads the identity of the node and its cluster from {@code corosync.conf}. Uses the replica's lock. */
 final class ConfiguredIdentity implements Identity {
+    /** Matches a fencing record after which the machine may be running guests. */
+    private static final Pattern STILL_ON =
+            Pattern.compile("\"action\"\\s*:\\s*\"on\"|\"evidence\"\\s*:\\s*\"watchdog\"");
+
     private final Supplier<@Nullable ActiveConfiguration> configuration;
     private @Nullable Entry parsedFile;
     private @Nullable Cluster parsed;
@@ -29,6 +36,20 @@ final class ConfiguredIdentity implements Identity {
     public String nodeName() {
         var active = configuration.get();
         return active == null ? "" : active.members().local().name();
+    }
+
+    @Override
+    public OptionalInt switchedOff(Entry record) {
+        var active = configuration.get();
+        if (active == null
+                || STILL_ON.matcher(new String(record.content(), UTF_8)).find()) {
+            return OptionalInt.empty();
+        }
+        return active.members().nodes().stream()
+                .filter(node ->
+                        new NodeIdentity(node.nodeId(), node.name()).name().equals(record.name()))
+                .mapToInt(node -> node.nodeId())
+                .findFirst();
     }
 
     @Override

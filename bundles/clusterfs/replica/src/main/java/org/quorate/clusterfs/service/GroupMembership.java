@@ -2,6 +2,7 @@ package org.quorate.clusterfs.service;
 
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.replica.ReplicaEffect.Leave.Return;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.group.ProcessGroups;
 
@@ -139,14 +140,19 @@ final class GroupMembership {
     }
 
     /** Handles the departure of the replica from the group. */
-    void left(Session of, String why, boolean permanently) {
+    void left(Session of, String why, Return returns) {
         session = null;
         if (groups != of.provider() || suspended) {
             LOG.log(Level.INFO, "clusterfs: left the group: {0}", why);
             return; // whoever asked for it closes the session
         }
         background.execute(of::close);
-        if (permanently) {
+        if (returns == Return.AT_ONCE) {
+            LOG.log(Level.INFO, "clusterfs: left the group: {0}; rejoining", why);
+            background.execute(this::join);
+            return;
+        }
+        if (returns == Return.NEVER) {
             groups = null;
             LOG.log(Level.ERROR, "clusterfs: left the group permanently: {0}", why);
             return;

@@ -24,6 +24,11 @@ final class HealthMonitor {
     /** A commit that takes longer is reported. */
     private static final Duration STALLED = Duration.ofSeconds(5);
 
+    /** The disk is reported as slow if so many of the last 32 polls have found a commit that had taken longer than this. */
+    private static final int MIN_SLOW_POLLS = 3;
+
+    private static final Duration SLOW = Duration.ofSeconds(1);
+
     /** A voter may be outside the group for this many polls, as while it starts or joins again. */
     static final int ABSENT_POLLS = 15;
 
@@ -33,6 +38,9 @@ final class HealthMonitor {
     private final Supplier<RingVotes> votes;
     private final ConflictReminder conflicts;
     private volatile @Nullable NodeIdentity identity;
+
+    /** One bit for each of the last polls. */
+    private int slowPolls;
 
     /** For how many polls in a row each voter has been outside the group. */
     private volatile Map<Integer, Integer> absent = Map.of();
@@ -66,6 +74,7 @@ final class HealthMonitor {
     }
 
     private void checkStore() {
+        slowPolls = slowPolls << 1 | (host.storeBusyFor().compareTo(SLOW) > 0 ? 1 : 0);
         if (health.has(TreeProblem.STORE_FAILED)) {
             health.resolve(TreeProblem.STORE_STALLED, null);
         } else if (host.isStalled()) {
@@ -80,6 +89,12 @@ final class HealthMonitor {
                     "a write to the database has been waiting for more than " + STALLED.toSeconds()
                             + " s; check the disk, and whether another program has locked the database",
                     true);
+        } else if (Integer.bitCount(slowPolls) >= MIN_SLOW_POLLS) {
+            health.report(
+                    TreeProblem.STORE_STALLED,
+                    "writes to the database take more than " + SLOW.toSeconds()
+                            + " s, which delays the changes that need this node; check the disk",
+                    false);
         } else {
             health.resolve(TreeProblem.STORE_STALLED, "the database responds again");
         }

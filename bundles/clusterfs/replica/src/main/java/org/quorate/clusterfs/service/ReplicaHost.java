@@ -13,13 +13,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
+import org.quorate.clusterfs.replica.Absence;
 import org.quorate.clusterfs.replica.Checkpoint;
-import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.Identity;
 import org.quorate.clusterfs.replica.LockAge;
 import org.quorate.clusterfs.replica.Member;
@@ -27,9 +26,11 @@ import org.quorate.clusterfs.replica.Mode;
 import org.quorate.clusterfs.replica.Moment;
 import org.quorate.clusterfs.replica.Replica;
 import org.quorate.clusterfs.replica.ReplicaEffect;
+import org.quorate.clusterfs.replica.ReplicaEffect.Leave.Return;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.clusterfs.replica.ReplicaTimer;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.clusterfs.replica.VotingRight;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
@@ -83,7 +84,7 @@ final class ReplicaHost {
     private final VersionMark mark;
     private final CapacityWarning capacity;
     private final Health health;
-    private final Completeness completeness;
+    private final VotingRight votingRight;
     private final ScheduledExecutorService timer;
     private final BackgroundTasks background;
     private final GroupMembership membership;
@@ -102,9 +103,6 @@ final class ReplicaHost {
     private final WriteGate gate = new WriteGate();
     private boolean swept;
     private boolean merging;
-
-    /** Whether the store has recovered and the node may still lack changes from the time of the failure. */
-    private boolean recovering;
 
     /**
      * Creates a host that has not joined the group.
@@ -156,8 +154,8 @@ final class ReplicaHost {
                 outbox::beforeUnacknowledged,
                 identity);
         this.replica = new Replica(tree, setup, now());
-        this.completeness = new Completeness(mark.version(), tree.version());
-        if (!completeness.isComplete()) {
+        this.votingRight = new VotingRight(mark.version(), tree.version());
+        if (!votingRight.isComplete()) {
             mark.incomplete(tree.version());
         }
         writer.start();
@@ -232,6 +230,12 @@ final class ReplicaHost {
         }
     }
 
+    Optional<List<Absence>> absences() {
+        try (var _ = guard.enter()) {
+            return replica.absences();
+        }
+    }
+
     Optional<Boolean> checksumMatched() {
         try (var _ = guard.enter()) {
             return replica.checksumMatched();
@@ -296,21 +300,17 @@ final class ReplicaHost {
         health.report(TreeProblem.STORE_FAILED, message + ". The node retries and resumes without a restart", true);
         background.execute(() -> {
             stopWriting(); // an earlier recovery may have run meanwhile
-            var others = members.stream()
-                    .map(Member::nodeId)
-                    .filter(id -> id != replica.self().nodeId())
-                    .collect(Collectors.toSet());
+            var before = members;
             membership.suspend("the store failed");
             try (var _ = guard.enter()) {
-                completeness.storeFailed(tree.version(), others);
+                votingRight.storeFailed(replica, before);
                 text = "stopped: " + message;
             }
         });
     }
 
-    /** Older releases acknowledge what this node receives until it has left, so the mark is set even if all is stored so far. */
     private void stopWriting() {
-        mark.storeFailed(tree.version());
+        mark.storeFailed(VotingRight.markAfterFailure(tree));
         outbox.refuseAll(Errno.EIO);
     }
 
@@ -320,12 +320,7 @@ final class ReplicaHost {
         background.execute(() -> {
             try (var _ = guard.enter()) {
                 text = replica.text();
-                recovering = !completeness.isComplete();
-                if (!recovering) {
-                    markComplete();
-                } else if (!completeness.hasWitnessAmong(votes.get().cast().keySet())) {
-                    mark.mayHaveMissedChanges();
-                }
+                follow(votingRight.storeRecovered(votes.get()));
                 temporaryNames.abandonAll();
                 swept = false;
                 outbox.acceptAgain();
@@ -334,10 +329,16 @@ final class ReplicaHost {
         });
     }
 
-    /** The commit lowers a mark that a failure has raised, also if no change follows. */
-    private void markComplete() {
-        mark.complete();
-        writer.write(tree, List.of(), List.of());
+    private void follow(VotingRight.Step step) {
+        switch (step) {
+            case NONE -> {}
+            case VOTE -> mark.complete();
+            case VOTE_AND_COMMIT -> {
+                mark.complete();
+                writer.write(tree, List.of(), List.of());
+            }
+            case ABSTAIN -> mark.mayHaveMissedChanges();
+        }
     }
 
     /** Returns how long the running commit has taken so far. */
@@ -412,7 +413,7 @@ final class ReplicaHost {
 
     /** Returns whether the copy is complete and the votes are current, so that a change causes no other work. */
     private boolean isSettled() {
-        return !damage.isThere() && completeness.isComplete() && counted.equals(votes.get());
+        return !damage.isThere() && votingRight.isComplete() && counted.equals(votes.get());
     }
 
     private boolean isPrompt(ReplicaEvent.Delivered change) {
@@ -472,29 +473,17 @@ final class ReplicaHost {
     }
 
     private void followCompleteness() {
-        if (completeness.joined(replica)) {
-            mark.complete();
-        }
-        if (!damage.isThere() && completeness.follow(replica, votes.get())) {
+        boolean wasComplete = votingRight.isComplete();
+        follow(votingRight.follow(replica, votes.get(), damage.isThere()));
+        if (!wasComplete && votingRight.isComplete()) {
             LOG.log(Level.INFO, "clusterfs: this node is synchronised and votes again");
-            if (recovering) {
-                recovering = false;
-                markComplete();
-            } else {
-                mark.complete();
-            }
             followVotes();
-        }
-        if (recovering && replica.mode() == Mode.SYNCED) {
-            mark.mayHaveMissedChanges();
         }
     }
 
     private void followVotes() {
         var current = membership.session();
-        var count = damage.isThere()
-                ? votes.get().without(replica.self().nodeId())
-                : completeness.countFor(replica, votes.get());
+        var count = votingRight.countFor(replica, votes.get(), damage.isThere());
         if (!count.equals(counted) && current != null) {
             counted = count;
             perform(current, replica.on(new ReplicaEvent.Counted(count), now()));
@@ -553,7 +542,7 @@ final class ReplicaHost {
             case ReplicaEffect.Merged(var id, int paths, int conflicts) ->
                 ConflictReminder.merged(health, id, paths, conflicts);
             case ReplicaEffect.Moved moved -> moved(of, moved);
-            case ReplicaEffect.Leave(var why, boolean permanently) -> left(of, why, permanently);
+            case ReplicaEffect.Leave(var why, var returns) -> left(of, why, returns);
             case ReplicaEffect.Report(var report) -> LOG.log(Level.WARNING, "clusterfs: {0}", report);
         }
     }
@@ -706,7 +695,7 @@ final class ReplicaHost {
         }
     }
 
-    private void left(Session of, String why, boolean permanently) {
+    private void left(Session of, String why, Return returns) {
         gate.left();
         metrics.moved(Mode.LEFT, System.nanoTime());
         members = List.of();
@@ -716,6 +705,6 @@ final class ReplicaHost {
         armed.clear();
         outbox.close();
         background.execute(() -> outbox.endPending(Errno.EBUSY)); // this may be the thread of the ring
-        membership.left(of, why, permanently);
+        membership.left(of, why, returns);
     }
 }

@@ -129,9 +129,9 @@ public final class VersionMark {
         }
     }
 
-    /** Records that the store lacks changes after this version. The mark then stays until {@link #complete}. */
-    synchronized void storeFailed(long inMemory) {
-        stored(inMemory + 1);
+    /** Records a version that the failed store lacks. The mark then stays until {@link #complete}. */
+    synchronized void storeFailed(long lacking) {
+        stored(lacking);
         complete = false;
     }
 

@@ -2,6 +2,7 @@ package org.quorate.clusterfs.wire;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.quorate.clusterfs.merge.BranchLog;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.TreeSummary;
 
@@ -50,6 +51,9 @@ public sealed interface Frame {
     /** Precedes a member's {@link Summary}. pmxcfs and releases before 0.3.0 neither send nor read it. */
     record Origin(int timeSeconds, Epoch epoch, Ancestry ancestry) implements Sync {}
 
+    /** The sender has completed a merge, so that the copy now includes these branches. */
+    record Merged(int timeSeconds, Epoch epoch, BranchLog branches) implements Sync {}
+
     /**
      * The sender has this version on disk. Sent only if all members have sent an {@link Origin}.
      *
@@ -64,7 +68,9 @@ public sealed interface Frame {
             /** Only to members that wait for it. It may be lost, or overtake other messages. */
             REPLY,
             /** An announcement that asks all members to announce this version too. */
-            REQUEST
+            REQUEST,
+            /** An announcement that asks all members for a new one. Release 0.3.0 does not answer it. */
+            ROLL_CALL
         }
     }
 

@@ -28,7 +28,8 @@ import org.quorate.clusterfs.wire.Frame.Stored.Kind;
  * 6: the ancestry of release 0.2.0; ignored
  * 7 to 12: {@link Frame.Transfer}: epoch, fields as {@link SnapshotCodec} packs them
  * 13: {@link Frame.Origin}: epoch of the round, ancestry as {@link AncestryCodec} packs it
- * 14: {@link Frame.Stored}: epoch of the round, version u64, flags u64 (1: merging, 2: reply, 4: request)
+ * 14: {@link Frame.Stored}: epoch of the round, version u64, flags u64 (1: merging, 2: reply, 4: request, 8: roll call)
+ * 15: {@link Frame.Merged}: epoch of the round, log as {@link AncestryCodec} packs it
  * </pre>
  */
 public final class FrameCodec {
@@ -52,6 +53,7 @@ public final class FrameCodec {
     private static final Epoch STATE_HEAD = new Epoch(0, 0, 0, 5);
     private static final Epoch ORIGIN = new Epoch(0, 0, 0, 13);
     private static final Epoch STORED = new Epoch(0, 0, 0, 14);
+    private static final Epoch MERGED = new Epoch(0, 0, 0, 15);
     private static final int SUMMARY_BYTES = Long.BYTES + Integer.BYTES + Entry.DIGEST_BYTES;
 
     private FrameCodec() {}
@@ -72,7 +74,12 @@ public final class FrameCodec {
                         syncHeader(STATE, time, STORED),
                         epoch(epoch),
                         number(version),
-                        number((merging ? 1 : 0) | (kind == Kind.REPLY ? 2 : 0) | (kind == Kind.REQUEST ? 4 : 0)));
+                        number((merging ? 1 : 0)
+                                | (kind == Kind.REPLY ? 2 : 0)
+                                | (kind == Kind.REQUEST ? 4 : 0)
+                                | (kind == Kind.ROLL_CALL ? 8 : 0)));
+            case Frame.Merged(int time, var epoch, var branches) ->
+                parts(syncHeader(STATE, time, MERGED), epoch(epoch), AncestryCodec.encode(branches));
             case Frame.Inodes(int time, var epoch, var inodes) ->
                 parts(syncHeader(STATE, time, INODES), epoch(epoch), InodesCodec.encode(inodes));
             case Frame.Bundle(int time, var epoch, var entries) ->
@@ -221,7 +228,9 @@ public final class FrameCodec {
         var epoch = readEpoch(in);
         long version = in.getLong();
         long flags = in.getLong();
-        var kind = (flags & 2) != 0 ? Kind.REPLY : (flags & 4) != 0 ? Kind.REQUEST : Kind.ANNOUNCEMENT;
+        var kind = (flags & 2) != 0
+                ? Kind.REPLY
+                : (flags & 4) != 0 ? Kind.REQUEST : (flags & 8) != 0 ? Kind.ROLL_CALL : Kind.ANNOUNCEMENT;
         return new Frame.Stored(time, epoch, version, (flags & 1) != 0, kind);
     }
 
@@ -244,6 +253,10 @@ public final class FrameCodec {
         }
         if (kind.equals(ORIGIN)) {
             return new Frame.Origin(time, readEpoch(in), AncestryCodec.decode(in));
+        }
+        if (kind.equals(MERGED)) {
+            need(in, EPOCH_BYTES, "merge");
+            return new Frame.Merged(time, readEpoch(in), AncestryCodec.decodeLog(in));
         }
         if (kind.equals(STORED)) {
             return readStored(time, in);

@@ -385,7 +385,7 @@ final class SimulatedNode {
                     flushHeld();
                 }
             }
-            case ReplicaEffect.Leave(var why, boolean forGood) -> leave(why, forGood);
+            case ReplicaEffect.Leave(var why, var returns) -> leave(why, returns == ReplicaEffect.Leave.Return.NEVER);
             case ReplicaEffect.Report(var text) -> {
                 reports.add(text);
                 group.log.add(this + " " + text);

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
+import org.quorate.ha.manager.Assignment;
 import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Order;
 import org.quorate.ha.manager.Place;
@@ -34,6 +35,7 @@ public final class Controller {
     private final Fences fences;
     private final Heartbeats heartbeats;
     private final Ownership ownership;
+    private final StartRule rule;
     private final StartupFencing startup;
     private final Master master;
     private final LocalServices local;
@@ -88,7 +90,8 @@ public final class Controller {
         this.fences = new Fences(ports);
         this.heartbeats = new Heartbeats(self.node(), ports);
         this.ownership = new Ownership(ports);
-        this.startup = new StartupFencing(self, ports, fences);
+        this.rule = new StartRule(self.node(), ports, fences, settings);
+        this.startup = new StartupFencing(self, ports, fences, rule);
         this.master = new Master(self.node(), ports, wanted, fences, ownership, heartbeats, settings);
         var services = new LocalServices(self, ports, settings.monitor());
         this.local = services;
@@ -128,6 +131,7 @@ public final class Controller {
                 enter(partition);
                 follow(partition);
             }
+            rule.fence(partition, awaitedByServices(partition));
             heartbeats.send();
         } catch (TreeException e) {
             heartbeats.restartTimers();
@@ -138,6 +142,30 @@ public final class Controller {
             }
             throw e;
         }
+    }
+
+    /** Returns the nodes that this node fences by itself for a service that waits. The master may know more, and see no need. */
+    private List<String> awaitedByServices(Partition partition) {
+        if (gate.unaccounted().isEmpty()
+                || !takesPart
+                || exiting
+                || departing
+                || !ownership.problem().isEmpty()) {
+            return List.of();
+        }
+        var waiting = store.plan().services().values().stream()
+                .filter(Assignment::awaitsStart)
+                .toList();
+        boolean here = !store.master().equals(self.node())
+                && waiting.stream().anyMatch(service -> service.node().equals(self.node()));
+        return partition.nodes().stream()
+                .filter(node -> gate.unseen().contains(node.name())
+                        ? !waiting.isEmpty()
+                        : here
+                                && gate.unaccounted().contains(node.name())
+                                && rule.about(node).mayBeAhead())
+                .map(Partition.Node::name)
+                .toList();
     }
 
     /** Catches up when the ring has changed or the lease is over, because others may have gone on without this node. */
@@ -483,6 +511,11 @@ public final class Controller {
     }
 
     // ---- operator
+
+    /** Returns why an automatic start outside HA must wait; empty if it need not. The polls then fence the nodes that it waits for. */
+    public String demandStart() {
+        return rule.demandStart();
+    }
 
     /** Returns whether changes of the files matter to this node. */
     public boolean takesPart() {

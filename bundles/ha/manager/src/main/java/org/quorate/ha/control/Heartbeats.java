@@ -90,7 +90,9 @@ final class Heartbeats {
 
     /** Returns what the operator should do about a stalled node. */
     String remedy(Partition.Node node) {
-        return host.lacksHa(node.id()) ? "run 'quorate feature enable ha' there" : "check its disk";
+        return host.lacksHa(node.id())
+                ? "run 'quorate feature enable ha' there"
+                : "check its disk and its network with 'quorate doctor'";
     }
 
     private boolean hasWaited(Sample sample, Duration time) {

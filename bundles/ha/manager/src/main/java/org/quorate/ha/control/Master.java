@@ -41,7 +41,7 @@ import org.quorate.tree.TreeException;
  */
 final class Master {
     /** Of two halves that may both be quorate, the one with the lowest node gets this long to fence the other first. */
-    private static final long LEAD_NANOS = Duration.ofSeconds(30).toNanos();
+    static final long LEAD_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final long MAX_SILENT_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -109,7 +109,10 @@ final class Master {
         var next = waits ? plan : replan(plan, world(nodes, claims, gate, sites(partition, claims)));
         var victims = fenced(next, service -> !isUnguarded(service, next, claims));
         if (next.services().values().stream().anyMatch(Assignment::awaitsStart)) {
-            victims.addAll(gate.unaccounted());
+            // The start rule fences the others, for which a watchdog is no proof.
+            gate.unaccounted().stream()
+                    .filter(node -> !gate.unseen().contains(node))
+                    .forEach(victims::add);
         }
         expelStalled(partition, fenced(next));
         fence(partition, next, nodes, victims, gate, exclusiveFor);
@@ -222,7 +225,7 @@ final class Master {
         }
     }
 
-    private static boolean yields(Partition partition) {
+    static boolean yields(Partition partition) {
         return !partition.hasMajority() && !partition.isExclusive() && !partition.hasLowestNode();
     }
 
@@ -333,7 +336,8 @@ final class Master {
             return name + " does not run the feature ha; run 'quorate feature enable ha' there";
         }
         if (heartbeats.isStalled(name)) {
-            return "HA on " + name + " is stalled, so the service's state is unknown; check the disk of " + name
+            return "HA on " + name
+                    + " is stalled, so the service's state is unknown; check the disk and the network of " + name
                     + (fences.hasDevice(name)
                             ? ", or run 'fence:reboot -f " + name + "'"
                             : ", or power it off and run 'fence:ack " + name + "'");

@@ -76,13 +76,14 @@ public record Partition(long ring, boolean quorate, List<Node> nodes, int device
         return margin() > 0;
     }
 
-    /** Returns whether the other online nodes have a strict majority. */
+    /** Returns whether the other online nodes have a strict majority, or are quorate with the vote of the device. */
     boolean hasMajorityWithout(Node node) {
         int remaining = nodes.stream()
                 .filter(other -> other.online() && other.id() != node.id())
                 .mapToInt(other -> Math.min(other.cast(), other.votes()))
                 .sum();
-        return 2 * remaining > nodes.stream().mapToInt(Node::votes).sum();
+        int all = nodes.stream().mapToInt(Node::votes).sum();
+        return 2 * remaining > all || (has(Trait.DEVICE_VOTE) && 2 * remaining + deviceVotes > all);
     }
 
     boolean isHalf() {

@@ -13,6 +13,7 @@ import org.quorate.ha.manager.Duty;
 import org.quorate.ha.manager.Loads;
 import org.quorate.spi.ha.MovableRuntime.StartObstacle;
 import org.quorate.spi.ha.ResourceAnswer;
+import org.quorate.tree.AbsentNode;
 
 /**
  * Everything outside the HA logic of a node.
@@ -44,6 +45,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Returns the current membership and vote tally. */
         Partition partition();
+
+        /** Returns what the file system knows about the nodes that have no replica in this partition. */
+        default List<AbsentNode> absentNodes() {
+            return List.of();
+        }
 
         /** Returns for how long a node has certainly been outside this node's quorate ring. */
         Duration lostFor(int nodeId);

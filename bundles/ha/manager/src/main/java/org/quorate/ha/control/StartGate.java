@@ -12,14 +12,20 @@ import java.util.stream.Collectors;
  * the cases in which another history may exist, or has just been replaced.
  *
  * @param unaccounted absent nodes that must be fenced first
+ * @param unseen those of them that only a fence device or the operator can account for
  * @param hold why this partition starts nothing; empty if it may
  * @param waiting why this node starts nothing for a moment; empty if it may
  * @param elsewhere by service: another node on which it may be running
  * @param watchdogProblem why this node's watchdog would not cover a service; empty if it would, or if none is needed
  */
 record StartGate(
-        List<String> unaccounted, String hold, String waiting, Map<String, String> elsewhere, String watchdogProblem) {
-    static final StartGate OPEN = new StartGate(List.of(), "", "", Map.of(), "");
+        List<String> unaccounted,
+        List<String> unseen,
+        String hold,
+        String waiting,
+        Map<String, String> elsewhere,
+        String watchdogProblem) {
+    static final StartGate OPEN = new StartGate(List.of(), List.of(), "", "", Map.of(), "");
 
     /** A member whose HA service is not running gets this long to start it and report. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
@@ -57,7 +63,13 @@ record StartGate(
             services.forEach(service -> elsewhere.put(service, node.name()));
         }
         var unaccounted = startup.unaccounted(partition, exclusiveFor);
-        return new StartGate(unaccounted, hold(unaccounted, partition, startup, fences), waiting, elsewhere, "");
+        return new StartGate(
+                unaccounted,
+                startup.unseen(partition),
+                hold(unaccounted, partition, startup, fences),
+                waiting,
+                elsewhere,
+                "");
     }
 
     private static String hold(List<String> nodes, Partition partition, StartupFencing startup, Fences fences) {
@@ -82,12 +94,12 @@ record StartGate(
 
     /** Returns a gate that also keeps this node from starting services for a reason, unless that is empty. */
     StartGate waitingFor(String reason) {
-        return reason.isEmpty() ? this : new StartGate(unaccounted, hold, reason, elsewhere, watchdogProblem);
+        return reason.isEmpty() ? this : new StartGate(unaccounted, unseen, hold, reason, elsewhere, watchdogProblem);
     }
 
     /** Returns a gate that also keeps this node from starting and receiving services, unless the problem is empty. */
     StartGate withWatchdogProblem(String problem) {
-        return new StartGate(unaccounted, hold, waiting, elsewhere, problem).waitingFor(problem);
+        return new StartGate(unaccounted, unseen, hold, waiting, elsewhere, problem).waitingFor(problem);
     }
 
     /** Returns why this node must not start a service now; empty if it may. */

@@ -13,7 +13,8 @@ import org.quorate.ha.manager.Place;
 
 /**
  * Determines which absent nodes may be running services that this node's claims do not show. Without a strict majority the absent nodes
- * may be quorate too, or may have been, so nothing starts until each of them is accounted for.
+ * may be quorate too, or may have been, so nothing starts until each of them is accounted for. This adds to the {@link StartRule} what
+ * only HA can use: watchdogs, orderly exits, and the precedence of one half over the other.
  *
  * <p>A node is <em>down</em> if it was fenced, or left in order, since it last took part together with this one. It then starts nothing
  * without a majority until it has met or fenced this node. A node is <em>seen</em> if both took part in one ring since this process
@@ -26,6 +27,7 @@ final class StartupFencing {
     private final Place self;
     private final Ports ports;
     private final Fences fences;
+    private final StartRule rule;
     private final Set<String> seen = new TreeSet<>();
     private final Set<String> down = new TreeSet<>();
 
@@ -40,7 +42,8 @@ final class StartupFencing {
 
     private boolean forced;
 
-    StartupFencing(Place self, Ports ports, Fences fences) {
+    StartupFencing(Place self, Ports ports, Fences fences, StartRule rule) {
+        this.rule = rule;
         this.self = self;
         this.ports = ports;
         this.fences = fences;
@@ -176,17 +179,42 @@ final class StartupFencing {
      * @param exclusiveFor time for which this partition has been the only one that can be quorate
      */
     List<String> unaccounted(Partition partition, Duration exclusiveFor) {
-        if (partition.hasMajority() && !partition.has(Trait.SHRINKING) && !partition.has(Trait.UNCOUNTED)) {
-            return List.of();
-        }
-        boolean leads =
-                partition.hasMajority() || partition.isHalf() && partition.hasLowestNode() && !partition.isForced();
+        var unseen = unseen(partition);
         return partition.nodes().stream()
-                .filter(node -> !node.member() && !down.contains(node.name()))
-                .filter(node -> !(leads && isSeenByAll(node.name(), partition)))
-                .filter(node -> !(partition.isHalf() && hasLeaseExpired(node, exclusiveFor)))
+                .filter(node -> !node.member())
+                .filter(node -> unseen.contains(node.name()) || !isAccounted(node, partition, exclusiveFor))
                 .map(Partition.Node::name)
                 .toList();
+    }
+
+    /** Returns the absent nodes that only their fence devices can account for. The other half of a split is bound by its lease. */
+    List<String> unseen(Partition partition) {
+        return partition.nodes().stream()
+                .filter(node -> !node.member() && rule.needsDevice(rule.about(node)))
+                .filter(node -> !(partition.isHalf() && partition.isExclusive() && lease(node.name()) > 0))
+                .map(Partition.Node::name)
+                .toList();
+    }
+
+    private boolean isAccounted(Partition.Node node, Partition partition, Duration exclusiveFor) {
+        if (down.contains(node.name()) || (partition.isHalf() && hasLeaseExpired(node, exclusiveFor))) {
+            return true;
+        }
+        var known = rule.about(node);
+        if (partition.hasMajority() && !partition.has(Trait.SHRINKING) && !partition.has(Trait.UNCOUNTED)) {
+            return !known.mayBeAhead(); // it can be only if the device has enough votes for a minority
+        }
+        if (known.unseen()) {
+            // The last survivor. A node with a watchdog is awaited anyway, in case the operator has let it take over.
+            return !known.mayBeAhead() && !partition.hasMajority() && lease(node.name()) == 0;
+        }
+        // A half that has been without the device's vote may have missed changes, and is no survivor any more.
+        boolean leads = partition.hasMajority()
+                || (partition.isHalf()
+                        && partition.hasLowestNode()
+                        && !partition.isForced()
+                        && (partition.deviceVotes() == 0 || !known.mayBeAhead()));
+        return leads && isSeenByAll(node.name(), partition);
     }
 
     /**

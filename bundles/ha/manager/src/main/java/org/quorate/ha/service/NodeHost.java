@@ -24,6 +24,7 @@ import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingControl;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.ClusterTree;
 
 /** Gives the HA logic the clock, the log and the membership of a real node. */
@@ -73,6 +74,11 @@ record NodeHost(
     @Override
     public void wake() {
         poll.run();
+    }
+
+    @Override
+    public List<AbsentNode> absentNodes() {
+        return tree.absentNodes();
     }
 
     @Override

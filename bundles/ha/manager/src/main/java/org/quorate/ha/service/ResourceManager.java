@@ -452,6 +452,11 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     }
 
     @Override
+    public Optional<String> automaticStartObstacle() {
+        return Optional.of(controller.demandStart()).filter(reason -> !reason.isEmpty());
+    }
+
+    @Override
     public HaActivity activity() {
         return controller.activity();
     }

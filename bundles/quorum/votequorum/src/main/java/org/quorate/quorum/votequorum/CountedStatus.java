@@ -33,10 +33,10 @@ final class CountedStatus {
                 count.members().entrySet().stream()
                         .map(member -> node(member.getKey(), member.getValue(), members))
                         .toList(),
-                device(count));
+                device(count, members.localNodeId()));
     }
 
-    private static Optional<QuorumStatus.Device> device(VoteCount count) {
+    private static Optional<QuorumStatus.Device> device(VoteCount count, int self) {
         if (count.devices().isEmpty()) {
             return Optional.empty();
         }
@@ -44,7 +44,11 @@ final class CountedStatus {
                 count.members().values().stream().mapToInt(Integer::intValue).sum();
         var seen = new HashMap<Integer, String>();
         count.devices().forEach((node, vote) -> seen.put(node, seen(vote)));
-        return Optional.of(new QuorumStatus.Device(count.deviceVotes(), count.totalVotes() > nodes, seen));
+        return Optional.of(new QuorumStatus.Device(
+                count.deviceVotes(),
+                count.totalVotes() > nodes,
+                seen,
+                count.devices().get(self) == DeviceVote.ASKED));
     }
 
     private static String seen(DeviceVote vote) {

@@ -89,6 +89,10 @@ final class DiskFaults {
         if (torn.contains(node)) {
             return;
         }
+        if (chance.oneIn(2)) {
+            imageOrRestore(node, nanos);
+            return;
+        }
         var copy = copies.remove(node);
         if (copy == null) {
             copies.put(node, node.disk().copy());
@@ -99,6 +103,17 @@ final class DiskFaults {
         node.crash();
         node.disk().restore(copy);
         world.judge().diskChanged(node);
+        node.startLater(nanos);
+    }
+
+    private void imageOrRestore(SimulatedNode node, long nanos) {
+        if (!nemesis.images().has(node)) {
+            nemesis.images().take(node);
+            return;
+        }
+        nemesis.count(FaultClass.OLD_COPY);
+        node.crash();
+        nemesis.images().restore(node);
         node.startLater(nanos);
     }
 

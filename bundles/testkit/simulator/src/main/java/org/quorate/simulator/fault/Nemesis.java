@@ -32,6 +32,7 @@ public final class Nemesis {
     private final DiskFaults disks;
     private final OperatorActions operator;
     private final SickNodes sickNodes;
+    private final DiskImages images;
     private boolean over;
 
     /** What ends a fault. */
@@ -58,6 +59,12 @@ public final class Nemesis {
         disks = new DiskFaults(this, world);
         operator = new OperatorActions(this, world);
         sickNodes = new SickNodes(world);
+        images = new DiskImages(world);
+    }
+
+    /** Returns the images of the machines. */
+    public DiskImages images() {
+        return images;
     }
 
     /** Returns the faults that slow a node down. */

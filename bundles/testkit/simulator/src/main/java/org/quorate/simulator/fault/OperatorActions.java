@@ -37,10 +37,15 @@ final class OperatorActions {
             if (node.runs() && !node.isQuorate()) {
                 nemesis.count(FaultClass.FORCED_QUORUM);
                 world.note(() -> "pvecm expected 1 on " + node);
-                world.judge().quorumOverridden();
+                world.judge().forcesQuorum(node);
                 node.expectVotes(1);
             }
         });
+        if (chance.oneIn(2)) { // a node that returns loses its link again, often before it votes
+            nemesis.later(
+                    ends + chance.magnitude(World.SECOND / 10, 3 * World.SECOND),
+                    () -> nemesis.isolate(nemesis.any(chance), detected));
+        }
         if (chance.oneIn(2)) {
             long away = chance.magnitude(World.SECOND, LONGEST_RESCUE);
             nemesis.later(ends - World.MILLISECOND, () -> {
@@ -55,7 +60,7 @@ final class OperatorActions {
         int writes = 1 + chance.below(MAX_LOCAL_WRITES);
         node.leave();
         node.crash();
-        world.judge().quorumOverridden();
+
         if (LocalMode.write(node, writes)) {
             nemesis.count(FaultClass.LOCAL_MODE);
             world.note(() -> node + " makes " + writes + " changes in local mode");

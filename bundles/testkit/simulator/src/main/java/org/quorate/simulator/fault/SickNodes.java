@@ -18,6 +18,8 @@ public final class SickNodes {
     /** Identifies the present fault. */
     private int episode;
 
+    private FaultClass kind = FaultClass.SLOW_DISK;
+
     SickNodes(World world) {
         this.world = world;
     }
@@ -33,6 +35,7 @@ public final class SickNodes {
             return false;
         }
         sick = node;
+        kind = fault;
         world.progress().review();
         var severity = inject(fault, node, new Chance(chance.next(), 0));
         world.note(() -> node + " is sick for " + nanos / World.MILLISECOND + " ms: " + severity);
@@ -109,5 +112,10 @@ public final class SickNodes {
     /** Returns whether a node has such a fault now. */
     public boolean contains(SimulatedNode node) {
         return node == sick;
+    }
+
+    /** Returns whether a node is sick in a way that two nodes can attribute to one of them, without a third one to compare with. */
+    public boolean isAtFault(SimulatedNode node) {
+        return node == sick && (kind == FaultClass.SLOW_DISK || kind == FaultClass.FROZEN_DISK);
     }
 }

@@ -53,6 +53,7 @@ final class FenceRun {
         } else if (escalation.confirmedBy().isPresent()) {
             devices.prove(victim, version, "by a device", error -> done.accept(error.isEmpty() ? "" : NOT_WRITABLE));
         } else {
+            process.machine.fencingFailedInBoot = process.machine.boot();
             done.accept(escalation.text());
         }
     }

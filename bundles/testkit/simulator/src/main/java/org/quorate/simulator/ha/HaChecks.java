@@ -2,9 +2,12 @@ package org.quorate.simulator.ha;
 
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.control.HaStore.TextFile;
@@ -24,6 +27,7 @@ final class HaChecks {
     private Optional<HaOutcome.Failure> failure = Optional.empty();
     private final Map<NodeProcess, Long> rulesEmptySince = new HashMap<>();
     private boolean rulesErased;
+    private final Map<Long, Integer> formedSeconds = new HashMap<>();
 
     HaChecks(RingWorld world) {
         this.world = world;
@@ -73,13 +77,29 @@ final class HaChecks {
         var hosts = world.machines.stream()
                 .filter(each -> each.services.containsKey(service))
                 .toList();
-        check(HaInvariant.ONE_NODE, hosts.size() == 1, () -> service + " runs on " + hosts);
+        if (hosts.size() > 1 && world.takeovers.excuses(hosts)) {
+            world.note("KNOWN LIMIT: " + service + " runs on " + hosts
+                    + ", which could neither reach nor fence each other");
+        } else {
+            check(HaInvariant.ONE_NODE, hosts.size() == 1, () -> service + " runs on " + hosts);
+        }
         if (service.equals(RingWorld.RESTRICTED) && !rulesErased) {
             check(
                     HaInvariant.STRICT_RULES,
                     machine.id < world.machines.size(),
                     () -> service + " was started on " + machine);
         }
+    }
+
+    /** Checks that the {@code onboot} guest does not start from a copy that lacks its move to a node which is neither here nor fenced. */
+    void startsOnboot(Machine machine) {
+        var owner = world.takeovers
+                .ownerOfOnbootGuest()
+                .filter(other -> !world.node(machine).members().contains(other.id));
+        check(
+                HaInvariant.CURRENT_COPY,
+                owner.isEmpty() || world.takeovers.excuses(List.of(machine, owner.orElseThrow())),
+                () -> machine + " starts " + OnbootGuest.ID + ", which has moved to " + owner.orElseThrow());
     }
 
     /** Notes that HA starts a service, as opposed to a migration that resumes a guest. */
@@ -90,6 +110,32 @@ final class HaChecks {
                     machine.isGuarded(),
                     () -> service + " was started on " + machine + " without a watchdog");
         }
+    }
+
+    /** Notes a ring. A majority that confirms it uses the copy, even if it changes no file. */
+    void formed(Machine machine) {
+        var node = world.node(machine);
+        formedSeconds.putIfAbsent(node.ring().sequence(), node.clock().seconds(world.nanos()));
+    }
+
+    /** Checks that a member's copy does not win if it was last used before the record that this member was fenced. */
+    void replaced(Machine machine, Tree before, Tree after) {
+        var author = world.machines.get(Math.max(1, after.root().writer()) - 1);
+        var record = before.find(ClusterFiles.PROOFS + author.name);
+        boolean undone = record != null
+                && record.mtimeSeconds() > after.root().mtimeSeconds() + 1
+                && record.version()
+                        > Optional.ofNullable(after.find(record.path()))
+                                .map(Entry::version)
+                                .orElse(0L)
+                && world.provesPowerOff(record)
+                && world.node(machine).members().contains(author.id)
+                && !world.cluster.judge().majorityWasOutdated()
+                && formedSeconds.getOrDefault(Tree.ring(after.version()), 0) < record.mtimeSeconds();
+        check(
+                HaInvariant.NEWER_COPY_WINS,
+                !undone,
+                () -> machine + " adopts the copy of " + author + ", which it has fenced since");
     }
 
     void stopKeepsFailing(Machine machine, String service, HaStatus status) {

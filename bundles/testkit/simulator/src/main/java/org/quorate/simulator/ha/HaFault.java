@@ -26,7 +26,7 @@ public enum HaFault {
     RULES_TYPO,
     /** The operator relocates, stops, starts or reconfigures a service, or switches maintenance. */
     OPERATOR,
-    /** The operator runs {@code pvecm expected 1} on a node without quorum. */
+    /** The operator runs {@code pvecm expected} on a node without quorum, and acknowledges the machines that are off. */
     EXPECTED_VOTES,
     /** The operator restarts a node in local mode and removes the other nodes' directories. */
     SEPARATE,
@@ -35,7 +35,7 @@ public enum HaFault {
      * link, after the operator has stopped its services by hand and acknowledged it as fenced.
      */
     STAGGERED_RESTART,
-    /** The quorum device may change sides while the rings stay the same. */
+    /** The link of a machine to the quorum device fails, the heuristics prefer another machine, or the server restarts. */
     DEVICE_VOTE,
     /**
      * The cluster also has guests. The operator migrates or stops one, or disarms HA for a while. One migration in six fails. A machine
@@ -53,7 +53,13 @@ public enum HaFault {
     /** See {@link FaultClass#CPU_STARVATION}. It delays the HA logic and the feeding of the watchdog, too. */
     CPU_STARVATION,
     /** For a while, a machine's watchdog is missing or cannot be opened, unless it is running. The machine may reboot first. */
-    MISSING_WATCHDOG;
+    MISSING_WATCHDOG,
+    /** All machines lose power at once, and boot up to minutes apart. */
+    POWER_FAILURE,
+    /** The cluster has a guest with {@code onboot} outside HA. The operator moves it away from a machine that is off. */
+    ONBOOT_GUEST,
+    /** An image of a machine's disk is taken, or the machine is restored from the last one. */
+    OLD_IMAGE;
 
     /** Returns whether the fault leaves a node running, but too slow. */
     boolean isSickness() {

@@ -12,6 +12,11 @@ public enum HaInvariant {
     FAILED_STOP_IS_SHOWN("a service that cannot be stopped enters the state error"),
     /** Checked at each reboot by a fence device. */
     NO_FENCE_LOOP("nodes do not keep rebooting each other"),
+    /** Checked at each start of a guest with {@code onboot}. */
+    CURRENT_COPY("a guest does not start from a copy that lacks its move, unless its new node was fenced"),
+    /** Checked when one copy of the files replaces another. */
+    NEWER_COPY_WINS(
+            "a copy that has not changed since its node was fenced does not replace the copy of the side that fenced it"),
     /** Checked at the end. */
     RECOVERY("every service runs once the faults have ended"),
     /** Checked at each event. */

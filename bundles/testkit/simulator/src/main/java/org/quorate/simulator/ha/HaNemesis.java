@@ -20,15 +20,6 @@ final class HaNemesis {
     private boolean over;
     private long split;
 
-    /**
-     * Whether an operator has lowered the expected votes. The manual then forbids starting the other nodes before they can reach that
-     * one, because as a majority they would not know what it has started.
-     */
-    private boolean rescue;
-
-    /** Whether the operator has begun to start those nodes. A sick node is not reachable either. */
-    private boolean returning;
-
     HaNemesis(RingWorld world) {
         this.world = world;
         this.operator = new Operator(world);
@@ -48,7 +39,11 @@ final class HaNemesis {
     }
 
     private void schedule(HaFault fault, Chance chance) {
-        boolean frequent = fault == HaFault.OPERATOR || fault == HaFault.GUESTS || fault == HaFault.EXPECTED_VOTES;
+        boolean frequent = fault == HaFault.OPERATOR
+                || fault == HaFault.GUESTS
+                || fault == HaFault.EXPECTED_VOTES
+                || fault == HaFault.ONBOOT_GUEST
+                || fault == HaFault.OLD_IMAGE;
         after(chance.exponential(MEAN_INTERVAL_MILLIS / (frequent ? 4 : 1)), () -> {
             var own = new Chance(chance.next(), 0);
             var machine = world.machines.get(own.below(world.machines.size()));
@@ -64,18 +59,13 @@ final class HaNemesis {
     private void powerOnLater() {
         after(world.chance.between(0, POWER_CHECK_MILLIS), () -> {
             for (var machine : world.machines) {
-                if (!machine.isOn() && world.chance.oneIn(2)) {
-                    if (rescue) {
-                        heal();
-                        world.cluster.nemesis().sickNodes().end();
-                        returning = true;
-                    }
+                if (!machine.isOn() && world.now() >= machine.staysOffUntil && world.chance.oneIn(2)) {
+
                     machine.rebootChain = 0;
                     machine.powerOn();
                 }
             }
-            rescue &= !world.isWhole();
-            returning &= rescue;
+
             powerOnLater();
         });
     }
@@ -85,7 +75,7 @@ final class HaNemesis {
         return switch (fault) {
             case POWER_LOSS -> machine.isOn() && losePower(machine, chance);
             case SHUTDOWN -> exit(machine, true, () -> machine.powerOff("shut down"));
-            case BROKEN_LINK -> !rescue && breakLinks(chance);
+            case BROKEN_LINK -> breakLinks(chance);
             case KILL -> machine.process().isPresent() && kill(machine, chance);
             case RESTART -> exit(machine, false, () -> machine.startProcessAfter(chance.magnitude(500, 40_000)));
             case FAILED_START -> {
@@ -107,33 +97,44 @@ final class HaNemesis {
             }
             case OPERATOR -> operator.act(machine, chance);
             case GUESTS -> operator.actOnGuest(machine, chance);
-            case EXPECTED_VOTES -> lowerExpectedVotes(machine);
-            case SEPARATE -> !rescue && !isAnySeparated() && separate(machine, chance);
-            case STAGGERED_RESTART -> !rescue && !isAnySeparated() && restartAll(machine, chance);
-            case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine);
+            case EXPECTED_VOTES -> chance.oneIn(5) ? rescue(machine, chance) : lowerExpectedVotes(machine, chance);
+            case SEPARATE -> !isAnySeparated() && separate(machine, chance);
+            case STAGGERED_RESTART -> !isAnySeparated() && restartAll(machine, chance);
+            case DEVICE_VOTE -> world.plan.layout().hasQuorumDevice() && moveDeviceVote(machine, chance);
             case MISSING_WATCHDOG -> world.plan.layout().hasWatchdogs() && breakWatchdog(machine, chance);
+            case POWER_FAILURE -> loseAllPower(chance);
+            case ONBOOT_GUEST ->
+                !machine.isSeparated()
+                        && machine.process()
+                                .filter(process -> new OnbootGuest(world, process).takeOver())
+                                .isPresent();
+            case OLD_IMAGE -> !machine.isSeparated() && saveOrRestoreImage(machine);
             case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION ->
-                !returning
-                        && world.cluster
-                                .nemesis()
-                                .sickNodes()
-                                .begin(FaultClass.valueOf(fault.name()), world.node(machine), chance);
+                world.cluster
+                        .nemesis()
+                        .sickNodes()
+                        .begin(FaultClass.valueOf(fault.name()), world.node(machine), chance);
         };
     }
 
     private boolean breakWatchdog(Machine machine, Chance chance) {
         machine.watchdogFailsUntil = world.now() + chance.between(5000, 150_000);
         machine.watchdogIsBusy = chance.oneIn(2);
-        if (machine.isOn() && !rescue && chance.oneIn(2)) {
+        if (machine.isOn() && chance.oneIn(2)) {
             machine.powerOff("power loss");
             machine.powerOn();
         }
         return true;
     }
 
-    private boolean moveDeviceVote(Machine machine) {
+    private boolean moveDeviceVote(Machine machine, Chance chance) {
         world.machines.forEach(each -> each.rebootChain = 0); // the network to the device has changed
-        world.device.favour(world.machines.indexOf(machine));
+        switch (chance.below(4)) {
+            case 0 -> world.device.restart();
+            case 1 -> world.device.favour(Optional.of(machine).filter(_ -> chance.oneIn(2)));
+            default -> world.device.cut(machine, chance.magnitude(2000, 200_000));
+        }
+        world.cluster.progress().review();
         return true;
     }
 
@@ -157,22 +158,83 @@ final class HaNemesis {
                 witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
             }
         });
-        after(returns - 1, () -> {
-            if (!rescue) {
-                breakLinks(chance);
-            }
-        });
+        after(returns - 1, () -> breakLinks(chance));
         machine.startProcessAfter(returns);
     }
 
     private boolean losePower(Machine machine, Chance chance) {
         machine.powerOff("power loss");
+        machine.staysOffUntil = world.now() + (chance.oneIn(2) ? chance.between(20_000, 120_000) : 0);
         var witness = world.machines.get(chance.below(world.machines.size()));
-        after(chance.between(5000, 20_000), () -> {
-            if (!machine.isOn() && !witness.isSeparated()) {
-                witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
+        after(chance.between(5000, 20_000), () -> acknowledge(machine, witness));
+        return true;
+    }
+
+    /** The only assumption about the operator: an acknowledgement is true when it is given. */
+    private void acknowledge(Machine machine, Machine witness) {
+        if (!machine.isOn() && !witness.isSeparated()) {
+            witness.process().ifPresent(process -> new SimulatedDevices(world, process).acknowledge(machine));
+        }
+    }
+
+    private boolean loseAllPower(Chance chance) {
+        for (var machine : world.machines) {
+            machine.powerOff("power failure");
+            bootAfter(machine, chance.magnitude(1000, 90_000));
+        }
+        return true;
+    }
+
+    private void bootAfter(Machine machine, long millis) {
+        machine.staysOffUntil = world.now() + millis;
+        after(millis, () -> {
+            if (world.now() >= machine.staysOffUntil) {
+                machine.rebootChain = 0;
+                machine.powerOn();
             }
         });
+    }
+
+    /** All machines but one fail, and the operator continues with that one. When they return, it may be unreachable or have failed. */
+    private boolean rescue(Machine survivor, Chance chance) {
+        if (survivor.process().isEmpty() || isAnySeparated()) {
+            return false;
+        }
+        long returns = chance.between(25_000, 70_000);
+        for (var machine : world.machines) {
+            if (machine != survivor) {
+                machine.powerOff("power loss");
+                bootAfter(machine, returns + chance.below(5000));
+            }
+        }
+        after(10_000, () -> lowerExpectedVotes(survivor, chance));
+        after(returns - 1, () -> {
+            switch (chance.below(3)) {
+                case 0 -> isolate(survivor, chance);
+                case 1 -> {
+                    losePower(survivor, chance);
+                    bootAfter(survivor, chance.between(30_000, 90_000));
+                }
+                default -> {}
+            }
+        });
+        return true;
+    }
+
+    private void isolate(Machine machine, Chance chance) {
+        world.machines.forEach(each -> each.segment = each == machine ? 1 : 0);
+        split(chance);
+    }
+
+    private boolean saveOrRestoreImage(Machine machine) {
+        var images = world.cluster.nemesis().images();
+        if (!images.has(world.node(machine))) {
+            images.take(world.node(machine));
+            return false;
+        }
+        machine.powerOff("to be restored from an image");
+        images.restore(world.node(machine));
+        world.takeovers.restored(machine);
         return true;
     }
 
@@ -198,13 +260,19 @@ final class HaNemesis {
         int segments = chance.oneIn(4) ? 3 : 2;
         for (var machine : world.machines) {
             machine.segment = chance.below(segments);
-            machine.rebootChain = 0;
         }
         world.machines.get(chance.below(world.machines.size())).segment =
                 chance.oneIn(2) ? segments : chance.below(segments);
+        split(chance);
+        return true;
+    }
+
+    private void split(Chance chance) {
+        world.machines.forEach(machine -> machine.rebootChain = 0);
         world.note("network segment of each node: "
                 + world.machines.stream().map(machine -> machine.segment).toList());
-        world.device.favour(chance.below(world.machines.size()));
+        world.device.favour(Optional.of(world.machines.get(chance.below(world.machines.size())))
+                .filter(_ -> chance.oneIn(2)));
         world.rewire();
         long current = world.unique();
         split = current;
@@ -213,7 +281,6 @@ final class HaNemesis {
                 heal();
             }
         });
-        return true;
     }
 
     private void heal() {
@@ -222,12 +289,12 @@ final class HaNemesis {
         world.rewire();
     }
 
-    private boolean lowerExpectedVotes(Machine machine) {
-        if (rescue || world.node(machine).isQuorate() || !world.isInIntactRing(machine) || isAnySeparated()) {
+    private boolean lowerExpectedVotes(Machine machine, Chance chance) {
+        if (world.node(machine).isQuorate() || !world.isInIntactRing(machine) || isAnySeparated()) {
             return false;
         }
-        rescue = true;
         world.forceQuorum(machine);
+        after(chance.between(1000, 10_000), () -> world.machines.forEach(absent -> acknowledge(absent, machine)));
         return true;
     }
 
@@ -238,7 +305,7 @@ final class HaNemesis {
     private boolean separate(Machine machine, Chance chance) {
         return exit(machine, false, () -> {
             machine.startProcessAfter(1000);
-            if (!over && !rescue && !isAnySeparated()) {
+            if (!over && !isAnySeparated()) {
                 world.separate(machine);
                 after(chance.between(5000, 15_000), () -> operator.removeOtherNodes(machine));
                 after(chance.between(30_000, 60_000), () -> rejoin(machine));
@@ -266,6 +333,7 @@ final class HaNemesis {
             machine.watchdogFailsUntil = 0;
             Arrays.fill(machine.deviceFailsUntil, 0);
         }
+        world.device.heal();
         heal();
     }
 

@@ -2,6 +2,9 @@ package org.quorate.simulator.ha;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import org.quorate.clusterfs.replica.Mode;
 import org.quorate.ha.manager.Request;
 import org.quorate.simulator.world.World;
 
@@ -19,6 +22,9 @@ final class HaProgress {
     private final RingWorld world;
     private String oldestRequest = "";
     private long since;
+
+    /** By machine: for how many seconds it has had quorum and refused changes because it had missed some. */
+    private final Map<Machine, Integer> behind = new HashMap<>();
 
     HaProgress(RingWorld world) {
         this.world = world;
@@ -39,12 +45,34 @@ final class HaProgress {
                     .isPresent()) {
                 losesServices(machine, "its lease has expired");
             }
+            checkResumes(machine);
         }
         world.machines.stream()
                 .filter(machine -> undisturbedFor(machine) > 0)
                 .max(Comparator.comparingLong(this::undisturbedFor))
                 .flatMap(Machine::process)
                 .ifPresent(this::checkMaster);
+    }
+
+    /** A node that was without quorum for a moment must accept changes as soon as it has quorum again. */
+    private void checkResumes(Machine machine) {
+        var node = world.node(machine);
+        var replica = node.tree().replica();
+        if (replica == null
+                || replica.mode() != Mode.BEHIND
+                || !node.isQuorate()
+                || !world.isInIntactRing(machine)
+                || node.members().stream()
+                        .anyMatch(id -> world.cluster
+                                .nemesis()
+                                .sickNodes()
+                                .contains(world.cluster.nodes().get(id - 1)))) {
+            behind.remove(machine);
+        } else {
+            int seconds = behind.merge(machine, 1, Integer::sum);
+            world.checks.progress(
+                    seconds <= 2, () -> machine + " has had quorum for " + seconds + " s, and still waits for it");
+        }
     }
 
     private long undisturbedFor(Machine machine) {

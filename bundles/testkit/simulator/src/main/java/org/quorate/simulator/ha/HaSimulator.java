@@ -21,10 +21,13 @@ public final class HaSimulator {
         operator.install();
         world.runFor(WARM_UP_MILLIS);
         world.progress.begin();
+        world.cluster.client().beginWrites();
         nemesis.begin();
         world.runFor(plan.seconds() * 1000L);
         nemesis.end();
+        world.cluster.client().end();
         operator.recover();
+        world.settle();
         return new HaOutcome(
                 plan,
                 world.machines.size(),

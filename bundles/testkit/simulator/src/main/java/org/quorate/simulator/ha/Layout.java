@@ -28,6 +28,7 @@ public enum Layout {
 
     private static final int TOKEN_MILLIS = 3000;
     private static final long LATENCY_NANOS = 200_000;
+    private static final long WRITE_INTERVAL_NANOS = 1_500_000_000;
 
     int drawNodes(Chance chance) {
         return switch (this) {
@@ -57,6 +58,6 @@ public enum Layout {
         Set<FaultClass> twoNode =
                 this == TWO_NODE || this == WAIT_FOR_ALL ? Set.of(FaultClass.TWO_NODE_SPLIT) : Set.of();
         var ids = IntStream.rangeClosed(1, nodes).boxed().toList();
-        return new Setting(ids, TOKEN_MILLIS, LATENCY_NANOS, 0, 0, rules, twoNode);
+        return new Setting(ids, TOKEN_MILLIS, LATENCY_NANOS, WRITE_INTERVAL_NANOS, 0, rules, twoNode);
     }
 }

@@ -42,11 +42,20 @@ public final class Machine implements Ports.WatchdogDevice {
     /** Length of the chain of reboots by fence devices that led to this boot. */
     int rebootChain;
 
+    /** The last boot in which this machine tried to fence another one, and all devices failed. */
+    int fencingFailedInBoot;
+
+    /** The last boot in which the cold start of the {@code onboot} guests has ended. */
+    int coldStartedInBoot;
+
     // Faults of the IdealWorld, which end with a boot.
     public boolean connected;
     public boolean writesFail;
     public boolean updatesFail;
     public boolean mayBeMaster;
+
+    /** The operator does not switch the machine on before this time. */
+    long staysOffUntil;
 
     long startsFailUntil;
     long stopsFailUntil;

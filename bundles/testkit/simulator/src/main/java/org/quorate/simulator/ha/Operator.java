@@ -140,6 +140,9 @@ record Operator(RingWorld world) {
             RingWorld.GUESTS.forEach(
                     guest -> put(first, ClusterFiles.guestPath(guest, world.machines.getLast().name), "memory: 512\n"));
         }
+        if (world.plan.faults().contains(HaFault.ONBOOT_GUEST)) {
+            put(first, ClusterFiles.guestPath(OnbootGuest.ID, first.name), "onboot: 1\n");
+        }
         put(first, ClusterFiles.RULES, rules(world.machines.size()));
         put(first, ClusterFiles.RESOURCES, resources(world.services));
     }

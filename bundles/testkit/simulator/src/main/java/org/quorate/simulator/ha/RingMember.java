@@ -5,12 +5,15 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.quorate.clusterfs.replica.Absence;
 import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulator.node.NodeObserver;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.node.StatusGroup;
+import org.quorate.tree.AbsentNode;
 
 /** Connects a process to the production ring and replica, or to its own copy of the files in local mode. */
 final class RingMember extends Member implements NodeObserver {
@@ -91,7 +94,8 @@ final class RingMember extends Member implements NodeObserver {
         setPartition(partition, members);
         if (partition.ring() != previous.ring()) {
             machine.rebootChain = 2 * members.size() > world.machines.size() ? 0 : machine.rebootChain;
-            world.device.decideSoon();
+            world.takeovers.met(machine, members);
+            world.checks.formed(machine);
         }
         if (partition.ring() != previous.ring() || partition.quorate() != previous.quorate()) {
             world.note(machine + " is in ring " + partition.ring() + " " + members
@@ -107,6 +111,38 @@ final class RingMember extends Member implements NodeObserver {
                 wake();
             }
         }
+    }
+
+    @Override
+    public void replaced(Tree before, Tree after) {
+        world.checks.replaced(machine, before, after);
+    }
+
+    @Override
+    public boolean provesPowerOff(Entry record) {
+        return world.provesPowerOff(record);
+    }
+
+    @Override
+    public List<AbsentNode> absentNodes() {
+        var replica = node.tree().replica();
+        if (separated.isPresent() || replica == null) {
+            return List.of();
+        }
+        return replica
+                .absences()
+                .orElseGet(() -> world.machines.stream()
+                        .filter(other -> other != machine)
+                        .map(other -> new Absence(other.id, true, false, false))
+                        .toList())
+                .stream()
+                .map(absence -> new AbsentNode(
+                        absence.nodeId(),
+                        world.machines.get(absence.nodeId() - 1).name,
+                        absence.mayBeAhead(),
+                        absence.unseen(),
+                        absence.fenced()))
+                .toList();
     }
 
     /** Exits, and is started again as by systemd. */

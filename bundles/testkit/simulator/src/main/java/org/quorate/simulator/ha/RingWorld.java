@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.DamagedTreeException;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Guests;
 import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.ha.config.Scheduling;
+import org.quorate.ha.control.Ports;
 import org.quorate.ha.control.Settings;
 import org.quorate.ha.manager.Absences;
 import org.quorate.ha.manager.Lease;
@@ -33,6 +35,11 @@ final class RingWorld extends HaWorld {
 
     private static final NodeProcess.ExitTimeouts EXIT = new NodeProcess.ExitTimeouts(0, 8, 8);
 
+    private static final int SETTLE_SECONDS = 400;
+
+    /** Whether the transcript also has the events of the rings and replicas. */
+    private static final boolean TRACES = Boolean.getBoolean("quorate.simulate.details");
+
     final HaPlan plan;
     final List<String> services;
 
@@ -40,7 +47,8 @@ final class RingWorld extends HaWorld {
     final World cluster;
 
     final BlockedCalls blockedCalls = new BlockedCalls(this);
-    final QuorumDevice device = new QuorumDevice(this);
+    final QuorumDevice device;
+    final Takeovers takeovers = new Takeovers(this);
     final HaChecks checks = new HaChecks(this);
     final HaProgress progress = new HaProgress(this);
 
@@ -58,11 +66,12 @@ final class RingWorld extends HaWorld {
         this.services =
                 hasGuests() ? Stream.concat(SERVICES.stream(), GUESTS.stream()).toList() : SERVICES;
         this.cluster = new World(
-                new Plan(plan.seed(), 1, nodes, Set.of(), false), plan.layout().setting(nodes), false);
+                new Plan(plan.seed(), 1, nodes, Set.of(), false), plan.layout().setting(nodes), TRACES);
         this.cuts = new boolean[nodes][nodes];
         cluster.nodes().forEach(node -> machines.add(new Machine(this, node.id(), "n" + node.id())));
+        this.device = new QuorumDevice(this);
         if (plan.layout().hasQuorumDevice()) {
-            cluster.judge().quorumOverridden(); // the device can vote for a half with an outdated copy
+            cluster.progress().useDevice(device::backs, () -> device.busyAt() * World.MILLISECOND);
         }
     }
 
@@ -93,6 +102,21 @@ final class RingWorld extends HaWorld {
                 // the next event
             }
         });
+    }
+
+    /** Lets the merges complete, and checks the invariants of a cluster at rest. */
+    void settle() {
+        for (int i = 0;
+                i < SETTLE_SECONDS
+                        && (!isWhole()
+                                || cluster.nodes().stream()
+                                        .anyMatch(node -> node.tree().isMerging()));
+                i++) {
+            runFor(1000);
+        }
+        if (checks.failure().isEmpty()) {
+            checks.run(() -> cluster.judge().writesAtRest(cluster.nodes()));
+        }
     }
 
     /** Cuts and restores links according to the segments and the power of the machines. */
@@ -128,8 +152,12 @@ final class RingWorld extends HaWorld {
         }
     }
 
+    boolean provesPowerOff(Entry record) {
+        return documents.decode(record).orElse(null) instanceof Ports.Proof proof && !proof.byWatchdog();
+    }
+
     List<String> transcript() {
-        return List.copyOf(transcript);
+        return TRACES ? cluster.transcript() : List.copyOf(transcript);
     }
 
     SimulatedNode node(Machine machine) {
@@ -151,7 +179,7 @@ final class RingWorld extends HaWorld {
     /** Does what {@code pvecm expected} does with the votes that are present. */
     void forceQuorum(Machine machine) {
         var node = node(machine);
-        cluster.judge().quorumOverridden();
+        cluster.judge().forcesQuorum(node);
         node.expectVotes(Math.max(1, node.count().totalVotes()));
     }
 
@@ -167,6 +195,9 @@ final class RingWorld extends HaWorld {
 
     @Override
     Member join(NodeProcess process) {
+        if (plan.faults().contains(HaFault.ONBOOT_GUEST)) {
+            new OnbootGuest(this, process).begin();
+        }
         return new RingMember(this, process);
     }
 
@@ -202,12 +233,14 @@ final class RingWorld extends HaWorld {
     @Override
     void proved(Machine victim, Machine by, String how) {
         note(by + " records that " + victim + " is fenced, " + how);
+        if (!how.equals(SimulatedDevices.BY_WATCHDOG)) {
+            takeovers.fenced(victim, by);
+        }
     }
 
     @Override
     void processEnded(Machine machine) {
         node(machine).crash();
-        device.decideSoon();
     }
 
     @Override
@@ -218,7 +251,7 @@ final class RingWorld extends HaWorld {
     @Override
     void started(Machine machine, String service, boolean migrated) {
         checks.started(machine, service);
-        if (!migrated) {
+        if (!migrated && !service.equals(OnbootGuest.ID)) {
             checks.starts(machine, service);
         }
     }

@@ -12,7 +12,7 @@ import org.quorate.tree.TreeException;
 
 /** The fencing service of one process. */
 record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Devices {
-    private static final String BY_WATCHDOG = "by its watchdog";
+    static final String BY_WATCHDOG = "by its watchdog";
 
     @Override
     public void begin(String node, boolean reboot, Consumer<String> done) {

@@ -28,6 +28,9 @@ final class AcknowledgedSurvives {
 
     private boolean majorityWasOutdated;
 
+    /** The nodes that were restored as a whole, and have not been in a majority since. They vote, although they may lack writes. */
+    private final Set<SimulatedNode> restored = new HashSet<>();
+
     private static final class Write {
         /** The nodes that have stored it, and those of them whose database has not been replaced since. */
         final Set<SimulatedNode> stored = new HashSet<>();
@@ -83,6 +86,9 @@ final class AcknowledgedSurvives {
                             + " have on disk");
         }
         write.acknowledged = request.hasConfirmedMajority();
+        if (write.acknowledged) {
+            restored.removeAll(write.stored);
+        }
         judge.checked(Invariant.I4);
     }
 
@@ -115,6 +121,24 @@ final class AcknowledgedSurvives {
             outdated.add(node);
             majorityWasOutdated |= isMajority(outdated);
         }
+    }
+
+    void restored(SimulatedNode node) {
+        restored.add(node);
+    }
+
+    /** A majority can lack a write if its nodes that were not restored have less than half of the votes. */
+    void raised(SimulatedNode node) {
+        var replica = node.tree().replica();
+        if (replica == null || restored.isEmpty() || !node.tree().hasConfirmedMajority()) {
+            return;
+        }
+        var members = world.nodes().stream()
+                .filter(each -> replica.members().stream().anyMatch(member -> member.nodeId() == each.id()))
+                .toList();
+        var others = members.stream().filter(each -> !restored.contains(each)).toList();
+        majorityWasOutdated |= 2 * votes(others) < votes(world.nodes())
+                && (members.size() < world.nodes().size() || others.isEmpty());
     }
 
     /** Notes that a node has caught up. */

@@ -40,10 +40,9 @@ public final class Judge {
     private final DamageIsRefused storage;
     private final OldCopiesDoNotVote copies;
     private final MinorityWritesAreMerged merges;
+    private final DeletionsLast deletions;
+    private final ReleasesLast releases;
     private final boolean liars;
-
-    /** Whether a minority may have been writable. One order of changes and one holder of a lock are not promised then. */
-    private boolean overridden;
 
     /**
      * Of a world.
@@ -68,7 +67,8 @@ public final class Judge {
         this.storage = new DamageIsRefused(this, world);
         this.copies = new OldCopiesDoNotVote(this, world);
         this.merges = new MinorityWritesAreMerged(this);
-        this.overridden = world.setting().isTwoNode();
+        this.deletions = new DeletionsLast(this, world, writes);
+        this.releases = new ReleasesLast(this, world);
     }
 
     /** Whether a frame must change nothing at a node, as it is of an older ring or of somebody outside. */
@@ -114,6 +114,11 @@ public final class Judge {
     /** The token that a node has seen last in its ring, as far as it is known: ring and numbers. */
     public Token lastToken(SimulatedNode node) {
         return stable.lastToken(node);
+    }
+
+    /** Returns whether nodes that had lost their databases, or were restored from images, have been a majority by themselves. */
+    public boolean majorityWasOutdated() {
+        return writes.majorityWasOutdated();
     }
 
     /** Whether somebody speaks in the name of nodes. */
@@ -186,9 +191,7 @@ public final class Judge {
     /** A node has counted. */
     public void counted(SimulatedNode node, VoteCount count) {
         if (!liars) {
-            if (!overridden) {
-                quorum.counted(node, count);
-            }
+            quorum.counted(node, count);
             copies.counted(node, count);
         }
     }
@@ -216,6 +219,7 @@ public final class Judge {
                 replicas.made(node, made.applied());
                 guests.made(node, made.applied());
                 versions.made(node, made.applied());
+                releases.made(node, made);
             }
         }
     }
@@ -223,9 +227,7 @@ public final class Judge {
     /** A replica took over the tree of another. */
     public void replaced(SimulatedNode node, ReplicaEffect.Replaced replaced) {
         if (!liars) {
-            if (!overridden) {
-                time.replaced(node, replaced);
-            }
+            time.replaced(node, replaced);
             guests.has(node, replaced.after());
             versions.replaced(node, replaced);
         }
@@ -235,6 +237,7 @@ public final class Judge {
     public void raised(SimulatedNode node, ReplicaEffect.Raised raised) {
         if (!liars) {
             versions.raised(node, raised);
+            writes.raised(node);
             replicas.synced(node);
         }
     }
@@ -272,9 +275,9 @@ public final class Judge {
     /** Somebody was told that his change was made. */
     public void acknowledged(SimulatedNode node, Request request) {
         if (!liars) {
-            if (!overridden) {
-                time.acknowledged(node, request);
-            }
+            time.acknowledged(node, request);
+            deletions.acknowledged(request);
+            releases.acknowledged(node, request);
             writes.acknowledged(node, request);
             if (request.number() >= 0 && !request.hasConfirmedMajority()) {
                 merges.acknowledged(node, request.number());
@@ -282,9 +285,16 @@ public final class Judge {
         }
     }
 
-    /** The operator lets a minority write. */
-    public void quorumOverridden() {
-        overridden = true;
+    /** The operator lowers the expected votes on a node. */
+    public void forcesQuorum(SimulatedNode node) {
+        quorum.forced(node);
+    }
+
+    /** A node has a new vote tally, which need not be that of a new ring. */
+    public void recounted(SimulatedNode node, VoteCount count) {
+        if (!liars) {
+            quorum.recounted(node, count);
+        }
     }
 
     /** A checked write was acknowledged in local mode. */
@@ -307,9 +317,11 @@ public final class Judge {
     }
 
     /** Somebody has the lock. */
-    public void acquired(SimulatedNode node, long version) {
-        if (!liars && !overridden && node.tree().isEstablished()) {
-            lock.acquired(node, version);
+    public void acquired(SimulatedNode node, Request request) {
+        if (!liars && request.hasConfirmedMajority()) {
+            lock.acquired(node, request.version());
+        } else {
+            lock.acquiredWithoutMajority(node);
         }
     }
 
@@ -322,7 +334,17 @@ public final class Judge {
             versions.diskChanged(node);
             storage.diskChanged(node);
             merges.diskChanged(node);
+            deletions.diskChanged(node);
         }
+    }
+
+    /** A node's whole disk has been replaced with an image, so that the node cannot know what it has lost. */
+    public void restored(SimulatedNode node) {
+        diskChanged(node);
+        copies.restored(node);
+        versions.restored(node);
+        writes.restored(node);
+        quorum.restored(node);
     }
 
     /** A node's store has been damaged. */
@@ -338,9 +360,15 @@ public final class Judge {
             quorum.atRest(core);
             replicas.atRest(core);
             groups(core);
-            merges.atRest(core);
-            writes.atRest(core);
+            writesAtRest(core);
         }
+    }
+
+    /** Checks only what has become of the clients' changes, in a cluster in which other services keep writing. */
+    public void writesAtRest(List<SimulatedNode> core) {
+        merges.atRest(core);
+        writes.atRest(core);
+        deletions.atRest(core);
     }
 
     /** I2 of process groups: they name those who are there. */

@@ -1,7 +1,10 @@
 package org.quorate.simulator.invariant;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.SimulatedNode;
@@ -21,6 +24,9 @@ public final class MajorityProgress {
 
     private static final long INTERVAL_WITH_FAULTS = 2 * World.SECOND;
     private static final long INTERVAL = 10 * World.SECOND;
+    private static final long SLOW_WRITE = 2 * World.SECOND;
+    private static final int MAX_SLOW_WRITES = 5;
+
     private static final String FILE = "progress";
     private static final byte[] CONTENT = new byte[2000];
 
@@ -36,12 +42,25 @@ public final class MajorityProgress {
 
     private long lastLoss;
     private int turn;
+    private int slowWrites;
+    private LongSupplier deviceBusyAt = () -> 0;
 
     /** Creates a check that does nothing until it begins. */
     public MajorityProgress(World world) {
         this.world = world;
         this.health = new NodeHealth(world);
         this.memberSince = new long[world.setting().ids().size()];
+    }
+
+    /**
+     * Extends the check to a half of the nodes with a quorum device.
+     *
+     * @param backs whether the device must vote for these nodes
+     * @param busyAt when the device last waited for one of its own timeouts, which do not count towards the bound
+     */
+    public void useDevice(Predicate<Collection<SimulatedNode>> backs, LongSupplier busyAt) {
+        health.useDevice(backs);
+        deviceBusyAt = busyAt;
     }
 
     /** Begins to check once a second. */
@@ -110,7 +129,8 @@ public final class MajorityProgress {
     }
 
     private void write(SimulatedNode node) {
-        long waited = world.now() - since;
+        long waited =
+                world.now() - Math.max(since, 2 * members.size() > world.nodes().size() ? 0 : deviceBusyAt.getAsLong());
         if (waited > BOUND_TOKENS * world.setting().tokenMillis() * World.MILLISECOND + BOUND_MARGIN) {
             throw world.judge()
                     .violated(
@@ -125,11 +145,25 @@ public final class MajorityProgress {
         }
         node.tree().ask(new Change.Write(FILE, 0, CONTENT), error -> {
             if (error.isEmpty() && turn == current) {
+                checkRate(node);
                 world.judge().checked(Invariant.PROGRESS);
                 nextTurn();
             }
         });
         node.afterRequest();
+    }
+
+    /** A half must wait for every member, so a member with a slow disk has to leave. */
+    private void checkRate(SimulatedNode node) {
+        boolean slow = world.now() - since > SLOW_WRITE
+                && world.nodes().stream().anyMatch(world.nemesis().sickNodes()::isAtFault);
+        slowWrites = slow ? slowWrites + 1 : 0;
+        if (slowWrites > MAX_SLOW_WRITES) {
+            throw world.judge()
+                    .violated(
+                            Invariant.PROGRESS,
+                            node + " keeps waiting for a sick node, although " + members + " need not");
+        }
     }
 
     private void nextTurn() {

@@ -3,6 +3,7 @@ package org.quorate.simulator.invariant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.World;
 
@@ -18,6 +19,9 @@ final class NodeHealth {
     private final int[] lives;
     private final long[] healthySince;
 
+    /** Whether a quorum device completes the quorum of these nodes. */
+    private Predicate<Collection<SimulatedNode>> isBacked = _ -> false;
+
     NodeHealth(World world) {
         var setting = world.setting();
         this.world = world;
@@ -27,6 +31,10 @@ final class NodeHealth {
         this.lives = new int[votes.length];
         this.healthySince = new long[votes.length];
         Arrays.fill(healthySince, SICK);
+    }
+
+    void useDevice(Predicate<Collection<SimulatedNode>> backs) {
+        isBacked = backs;
     }
 
     /** Takes in the present faults. */
@@ -71,6 +79,7 @@ final class NodeHealth {
 
     boolean isMajority(Collection<SimulatedNode> nodes) {
         return 2 * nodes.stream().mapToInt(node -> votes[node.index()]).sum()
-                > Arrays.stream(votes).sum();
+                        > Arrays.stream(votes).sum()
+                || isBacked.test(nodes);
     }
 }

@@ -30,6 +30,10 @@ final class OldCopiesDoNotVote {
         }
     }
 
+    void restored(SimulatedNode node) {
+        reached[node.index()] = node.disk().reached();
+    }
+
     void loaded(SimulatedNode node, long version) {
         old[node.index()] = version < reached[node.index()];
     }

@@ -55,6 +55,11 @@ final class OneHolder {
                 || (stored.containsKey(lock) && stored.get(lock).isEmpty());
     }
 
+    /** Partitions without a majority exclude nobody but their own members. */
+    void acquiredWithoutMajority(SimulatedNode node) {
+        held.remove(node);
+    }
+
     void acquired(SimulatedNode node, long version) {
         for (var other : world.nodes()) {
             var theirs = held.get(other);

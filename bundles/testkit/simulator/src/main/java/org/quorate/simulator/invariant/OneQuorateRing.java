@@ -20,7 +20,8 @@ import org.quorate.totem.frame.RingId;
  * majorities, for the other.
  */
 final class OneQuorateRing {
-    private static final Set<Rules> MAJORITIES = EnumSet.of(Rules.MAJORITY, Rules.WEIGHTS, Rules.WAIT_FOR_ALL);
+    private static final Set<Rules> MAJORITIES =
+            EnumSet.of(Rules.MAJORITY, Rules.WEIGHTS, Rules.WAIT_FOR_ALL, Rules.QUORUM_DEVICE);
 
     private final Judge judge;
     private final World world;
@@ -28,6 +29,9 @@ final class OneQuorateRing {
 
     /** The last ring of each node in which it was quorate, in this life or an earlier one. */
     private final Map<Integer, RingId> lastQuorate = new HashMap<>();
+
+    /** The processes that have voted in a ring whose quorum the operator had forced, by their lives. Only they may be a quorate minority. */
+    private final Map<SimulatedNode, Integer> forced = new HashMap<>();
 
     OneQuorateRing(Judge judge, World world) {
         this.judge = judge;
@@ -37,18 +41,55 @@ final class OneQuorateRing {
                 .sum();
     }
 
-    void counted(SimulatedNode node, VoteCount count) {
-        judge.checked(Invariant.I1);
-        if (!count.quorate()) {
+    void forced(SimulatedNode node) {
+        forced.put(node, node.life());
+    }
+
+    /** A restored node uses ring numbers again. */
+    void restored(SimulatedNode node) {
+        lastQuorate.remove(node.id());
+    }
+
+    private boolean isForced(VoteCount count) {
+        return world.nodes().stream()
+                .anyMatch(
+                        node -> count.members().containsKey(node.id()) && forced.getOrDefault(node, -1) == node.life());
+    }
+
+    void recounted(SimulatedNode node, VoteCount count) {
+        if (!count.quorate() || world.setting().isTwoNode()) {
             return;
         }
-        if (MAJORITIES.contains(world.setting().rules()) && 2 * count.totalVotes() <= allVotes) {
+        if (isForced(count)) {
+            if (count.members().getOrDefault(node.id(), 0) > 0
+                    && count.members().size() > 1) {
+                forced(node);
+            }
+        } else if (MAJORITIES.contains(world.setting().rules())
+                && 2 * count.totalVotes() <= allVotes + count.deviceVotes()
+                && count.members().size() == 1) {
+            throw judge.violated(
+                    Invariant.I1,
+                    node + " is quorate with " + count.totalVotes() + " of " + allVotes
+                            + " votes, which no operator has allowed");
+        }
+    }
+
+    void counted(SimulatedNode node, VoteCount count) {
+        judge.checked(Invariant.I1);
+        if (!count.quorate() || world.setting().isTwoNode()) {
+            return;
+        }
+        lastQuorate.put(node.id(), node.ring());
+        if (isForced(count)) {
+            return;
+        }
+        if (MAJORITIES.contains(world.setting().rules()) && 2 * count.totalVotes() <= allVotes + count.deviceVotes()) {
             throw judge.violated(
                     Invariant.I1, node + " is quorate with " + count.totalVotes() + " of " + allVotes + " votes");
         }
-        lastQuorate.put(node.id(), node.ring());
         for (var other : world.nodes()) {
-            if (other != node && other.isQuorate()) {
+            if (other != node && other.isQuorate() && !isForced(other.count())) {
                 var theirs = other.count().members().keySet();
                 if (Collections.disjoint(theirs, count.members().keySet())
                         && !isOver(lastQuorate.getOrDefault(other.id(), RingId.NONE), theirs)) {

@@ -1,5 +1,7 @@
 package org.quorate.simulator.invariant;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.quorate.clusterfs.replica.ReplicaEffect;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.Client;
@@ -15,13 +17,20 @@ final class RealTimeOrder {
     private final Judge judge;
     private final AcknowledgedSurvives writes;
 
+    /** The writes of a majority whose copy has lost to one that had continued without them. They are missing until their replay, which I4 checks. */
+    private final Set<Integer> replayed = new HashSet<>();
+
     RealTimeOrder(Judge judge, AcknowledgedSurvives writes) {
         this.judge = judge;
         this.writes = writes;
     }
 
     void acknowledged(SimulatedNode node, Request request) {
-        if (!request.isForced() || request.after() < 0 || !writes.isPromised(request.after())) {
+        if (!request.isForced()
+                || !request.hasConfirmedMajority()
+                || request.after() < 0
+                || !writes.isPromised(request.after())
+                || replayed.contains(request.after())) {
             return;
         }
         if (!request.isInOrder()) {
@@ -37,6 +46,10 @@ final class RealTimeOrder {
         for (var entry : replaced.removed()) {
             int number = Client.number(entry.name());
             if (number >= 0 && writes.isPromised(number) && replaced.after().find(entry.path()) == null) {
+                if (node.tree().willReplay(entry.path())) {
+                    replayed.add(number);
+                    continue;
+                }
                 throw judge.violated(
                         Invariant.I5,
                         node + " exposed write " + number

@@ -73,6 +73,10 @@ final class VersionsGrow {
         judge.checked(Invariant.I12);
     }
 
+    void restored(SimulatedNode node) {
+        configured[node.index()] = 0;
+    }
+
     void diskChanged(SimulatedNode node) {
         stored[node.index()] = 0;
     }

@@ -15,6 +15,9 @@ import org.quorate.simulator.world.World;
 public final class Client {
     private static final int WRITES = 0;
     private static final int MESSAGES = 1;
+    /** The prefix of directories that are created once and deleted later, like an account that is revoked. */
+    public static final String REVOCABLE = "r";
+
     /** The lock that they want. */
     public static final String LOCK = "priv/lock/one";
 
@@ -25,7 +28,7 @@ public final class Client {
     public static final List<String> PLACES = List.of("nodes/a/qemu-server", "nodes/a/lxc", "nodes/b/qemu-server");
 
     /** The names of those: few, so that they meet. */
-    public static final List<String> GUESTS = List.of("100.conf", "101.conf");
+    public static final List<String> GUESTS = List.of("900.conf", "901.conf");
 
     private static final List<String> ABOVE_PLACES = List.of("nodes", "nodes/a", "nodes/b");
 
@@ -37,6 +40,7 @@ public final class Client {
     private final Chance messages;
     private final Map<SimulatedNode, Long> holders = new HashMap<>();
     private int created;
+    private int revocable;
     private int lastAcknowledged = -1;
     private int highestAcknowledged = -1;
     private boolean ended;
@@ -50,8 +54,13 @@ public final class Client {
 
     /** Begins. */
     public void begin() {
-        next(WRITES);
+        beginWrites();
         next(MESSAGES);
+    }
+
+    /** Begins only the changes of files and locks. */
+    public void beginWrites() {
+        next(WRITES);
     }
 
     private void next(int what) {
@@ -76,7 +85,7 @@ public final class Client {
         var chance = what == WRITES ? writes : messages;
         var node = world.nodes().get(chance.below(world.nodes().size()));
         int burst = chance.oneIn(8) ? 1 + chance.below(20) : 1;
-        int kind = chance.below(22);
+        int kind = chance.below(26);
         int size = chance.oneIn(40) ? chance.below(LARGE) : chance.below(SMALL);
         if (!node.runs()) {
             return;
@@ -112,10 +121,20 @@ public final class Client {
             case 9, 10, 11, 12 -> lock(node);
             case 13, 14 -> guest(tree);
             case 15 -> configure(tree);
+            case 16, 17 -> tree.ask(new Change.Mkdir(REVOCABLE + revocable++), -1);
+            case 18, 19 -> revoke(tree);
             default -> {
                 int number = nextWrite();
                 tree.ask(new Change.Mkdir(path(number)), number);
             }
+        }
+    }
+
+    private void revoke(TreeProcess process) {
+        var tree = process.tree();
+        var path = REVOCABLE + writes.below(Math.max(1, revocable));
+        if (tree != null && tree.find(path) != null) {
+            process.ask(new Change.Delete(path), -1);
         }
     }
 
@@ -212,7 +231,8 @@ public final class Client {
             if (writes.oneIn(3)) {
                 holders.remove(node);
                 var lock = tree.find(LOCK);
-                if (lock != null) { // only this one: the wish may come late, when another holds it
+                if (lock != null
+                        && lock.writer() == node.id()) { // a merge or an expiry may have given it to another node
                     process.ask(new Change.Unlock(lock.checksum(), LOCK), -1);
                 }
             }
@@ -240,7 +260,7 @@ public final class Client {
         }
         if (request.change() instanceof Change.Mkdir(var path) && path.equals(LOCK)) {
             holders.put(node, request.askedNanos() + HOLDS_NANOS);
-            world.judge().acquired(node, request.version());
+            world.judge().acquired(node, request);
         }
     }
 

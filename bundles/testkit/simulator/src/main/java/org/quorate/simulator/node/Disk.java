@@ -101,12 +101,21 @@ public final class Disk {
     }
 
     /** The highest version of the tree that was ever forced by a node that voted. */
-    long reached() {
+    public long reached() {
         return reached;
     }
 
     void reach() {
         reached = root().version();
+    }
+
+    /** Returns the version of the last commit. */
+    public long version() {
+        return root().version();
+    }
+
+    void mark(long version) {
+        reached = version;
     }
 
     private Entry root() {
@@ -177,6 +186,24 @@ public final class Disk {
     public void restore(Copy copy) {
         rows = new HashMap<>(copy.rows());
         unforced.clear();
+    }
+
+    /** Returns an image of the whole disk, with what would survive a loss of power now. */
+    public Disk image() {
+        var image = new Disk();
+        image.restoreAll(this);
+        image.unforced.putAll(unforced);
+        image.losePower();
+        return image;
+    }
+
+    /** Replaces everything with an image, the node's state and configuration included. */
+    public void restoreAll(Disk image) {
+        restore(image.copy());
+        ringSequence = image.ringSequence;
+        reached = image.reached;
+        lineage = image.lineage;
+        configuration = image.configuration;
     }
 
     /** What can happen to a row. */

@@ -41,4 +41,9 @@ public final class DiskLatency {
     void cancelAll() {
         Arrays.fill(since, IDLE);
     }
+
+    /** Returns whether an operation takes at least this long. */
+    boolean exceeds(long limitNanos) {
+        return nanos >= limitNanos;
+    }
 }

@@ -633,6 +633,10 @@ public final class SimulatedNode implements Executive.Host {
         votes.begin();
     }
 
+    void abstain() {
+        votes.abstain();
+    }
+
     RingVotes ringVotes() {
         return votes.forTree();
     }

@@ -16,18 +16,20 @@ import org.quorate.clusterfs.commit.CommitQueue;
 import org.quorate.clusterfs.commit.SyncPolicy;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
+import org.quorate.clusterfs.merge.Merge;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Checkpoint;
-import org.quorate.clusterfs.replica.Completeness;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
 import org.quorate.clusterfs.replica.Moment;
 import org.quorate.clusterfs.replica.Replica;
 import org.quorate.clusterfs.replica.ReplicaEffect;
+import org.quorate.clusterfs.replica.ReplicaEffect.Leave.Return;
 import org.quorate.clusterfs.replica.ReplicaEvent;
 import org.quorate.clusterfs.replica.ReplicaTimer;
 import org.quorate.clusterfs.replica.RingVotes;
 import org.quorate.clusterfs.replica.SnapshotPolicy;
+import org.quorate.clusterfs.replica.VotingRight;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Guests;
@@ -68,9 +70,14 @@ public final class TreeProcess implements CpgListener {
 
     private boolean tracksChanges;
     private boolean established;
+    private List<Merge> merges = List.of();
     private @Nullable Batch<Lineage> writing;
     private @Nullable Replica replica;
-    private Completeness completeness = new Completeness(0, 0);
+    private VotingRight votingRight = new VotingRight(0, 0);
+
+    /** Whether the mark on the disk follows the commits. */
+    private boolean marking;
+
     private boolean inGroup;
     private boolean open;
     private RingVotes votes = RingVotes.NONE;
@@ -96,7 +103,7 @@ public final class TreeProcess implements CpgListener {
             var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
             replica = new Replica(
                     tree,
-                    new Replica.Setup(lineage, false, this::beforeUnacknowledged, node::toString),
+                    new Replica.Setup(lineage, false, this::beforeUnacknowledged, new NodeNames(node)),
                     snapshotPolicy(),
                     now());
             node.world().judge().loaded(node, tree);
@@ -105,7 +112,7 @@ public final class TreeProcess implements CpgListener {
             node.world().note(() -> node + " rejects its database: " + e.getMessage());
             node.world().judge().refusedStore(node);
         }
-        completeness = new Completeness(node.disk().reached(), tree.version());
+        votingRight = new VotingRight(node.disk().reached(), tree.version());
         return node.disk().reached() == 0;
     }
 
@@ -156,7 +163,7 @@ public final class TreeProcess implements CpgListener {
 
     /** Whether its tree has all that the node ever had, so that the node votes. */
     public boolean mayVote() {
-        return completeness.isComplete();
+        return votingRight.isComplete();
     }
 
     /** Whether it has given up on its disk. */
@@ -180,7 +187,9 @@ public final class TreeProcess implements CpgListener {
         if (core == null || broken) {
             return;
         }
-        stalled &= writing != null || node.disk().isSlow(); // stands for the host's probe of the store
+        stalled &= writing != null
+                || node.disk().isSlow()
+                || node.diskLatency().exceeds(World.SECOND); // stands for the host's probe of the store
         if (stalled) {
             node.armIn(Slot.REJOIN, World.SECOND);
             return;
@@ -270,13 +279,28 @@ public final class TreeProcess implements CpgListener {
 
     private void followCompleteness() {
         var core = replica;
-        if (core != null && completeness.joined(core)) {
-            node.beginToVote();
+        if (core == null) {
+            return;
         }
-        if (core != null && completeness.follow(core, node.ringVotes())) {
+        boolean wasComplete = votingRight.isComplete();
+        var step = votingRight.follow(core, node.ringVotes(), false);
+        if (!wasComplete && votingRight.isComplete()) {
             node.world().note(() -> node + " has caught up and votes");
             node.world().judge().votes(node);
+        }
+        follow(step, core);
+    }
+
+    private void follow(VotingRight.Step step, Replica core) {
+        if (step == VotingRight.Step.ABSTAIN) {
+            node.abstain();
+        } else if (step != VotingRight.Step.NONE) {
+            marking = true;
             node.beginToVote();
+        }
+        if (step == VotingRight.Step.VOTE_AND_COMMIT) {
+            queue.add(core.tree(), List.of(), List.of());
+            write();
         }
     }
 
@@ -285,7 +309,7 @@ public final class TreeProcess implements CpgListener {
         if (core == null) {
             return;
         }
-        var count = completeness.countFor(core, node.ringVotes());
+        var count = votingRight.countFor(core, node.ringVotes(), false);
         if (!count.equals(votes)) {
             votes = count;
             perform(core.on(new ReplicaEvent.Counted(count), now()));
@@ -324,6 +348,7 @@ public final class TreeProcess implements CpgListener {
             case ReplicaEffect.Replaced replaced -> {
                 failUnacknowledged();
                 node.world().judge().replaced(node, replaced);
+                node.observer().replaced(replaced.before(), replaced.after());
                 queue.add(replaced.after(), replaced.put(), replaced.removed());
                 write();
             }
@@ -355,7 +380,7 @@ public final class TreeProcess implements CpgListener {
             case ReplicaEffect.Resubmit(long batch, var steps) -> resubmit(batch, steps);
             case ReplicaEffect.Merged merged -> node.world().note(() -> node + " completes a merge: " + merged);
             case ReplicaEffect.Moved moved -> moved(moved);
-            case ReplicaEffect.Leave(var why, boolean forGood) -> left(why, forGood);
+            case ReplicaEffect.Leave(var why, var returns) -> left(why, returns);
             case ReplicaEffect.Report(var text) -> node.world().note(() -> node + " logs: " + text);
         }
     }
@@ -364,6 +389,7 @@ public final class TreeProcess implements CpgListener {
         queue.barrier(lineage);
         write();
         established = lineage.standing() == Lineage.Standing.ESTABLISHED;
+        merges = lineage.merges();
         boolean tracked = tracksChanges;
         tracksChanges = lineage.branch() != null || !lineage.merges().isEmpty();
         if (tracked && !tracksChanges && replica != null) {
@@ -497,7 +523,7 @@ public final class TreeProcess implements CpgListener {
         }
     }
 
-    private void left(String why, boolean forGood) {
+    private void left(String why, Return returns) {
         inGroup = false;
         gate.left();
         open = false;
@@ -510,7 +536,9 @@ public final class TreeProcess implements CpgListener {
         pending.clear();
         node.cpg().leave(GROUP, node.pid());
         node.world().note(() -> node + " leaves the file system's process group: " + why);
-        if (!forGood) {
+        if (returns == Return.AT_ONCE) {
+            node.armIn(Slot.REJOIN, World.MILLISECOND);
+        } else if (returns == Return.LATER) {
             node.armIn(Slot.REJOIN, Math.min(REJOIN_NANOS << Math.min(failures++, 10), MAX_REJOIN_NANOS));
         }
     }
@@ -606,13 +634,13 @@ public final class TreeProcess implements CpgListener {
         if (batch == null) {
             return;
         }
-        writing = null;
-        var tree = batch.tree();
-        boolean sync = syncs.mustSync(batch, node.now());
-        if (tree != null && node.disk().isFull()) {
+        if (node.disk().isFull()) {
             storeFailed();
             return;
         }
+        writing = null;
+        var tree = batch.tree();
+        boolean sync = syncs.mustSync(batch, node.now()) || broken;
         if (tree != null) {
             node.disk().commit(batch.rows(), tree.versionRow());
             syncs.committed(node.now());
@@ -623,7 +651,7 @@ public final class TreeProcess implements CpgListener {
             node.armIn(Slot.FORCE, Math.max(0, syncs.nanosUntilDue(node.now())));
         }
         if (broken) {
-            return;
+            storeRecovered();
         }
         var lineage = batch.barrier();
         if (lineage != null) {
@@ -648,23 +676,53 @@ public final class TreeProcess implements CpgListener {
     private void force() {
         node.disarm(Slot.FORCE);
         syncs.clear();
-        if (node.disk().isFull()) {
-            storeFailed();
-        } else if (!node.disk().isForced()) {
+        if (!node.disk().isForced()) {
             var forced = node.disk().force();
             node.world().judge().forced(node, forced.put());
-            if (completeness.isComplete()) {
+            if (marking) {
                 node.disk().reach();
             }
         }
     }
 
-    /** It makes no more changes until it is started again. */
+    /** Leaves the group, and retries the batch until the disk has room again. */
     private void storeFailed() {
+        node.armIn(Slot.COMMIT, World.SECOND);
+        var core = replica;
+        if (broken || core == null) {
+            return;
+        }
         broken = true;
-        held.clear();
         node.world().note(() -> node + " cannot write to its disk");
+        if (marking) {
+            node.disk().mark(VotingRight.markAfterFailure(core.tree()));
+        }
+        marking = false;
+        held.clear();
+        var members = inGroup ? core.members() : List.<Member>of();
         on(new ReplicaEvent.Expelled("the database failed"));
         node.disarm(Slot.REJOIN);
+        votingRight.storeFailed(core, members);
+    }
+
+    private void storeRecovered() {
+        broken = false;
+        node.world().note(() -> node + " can write to its disk again");
+        if (replica != null) {
+            follow(votingRight.storeRecovered(node.ringVotes()), replica);
+        }
+        node.armIn(Slot.REJOIN, World.MILLISECOND);
+    }
+
+    /** Returns whether changes of a replaced copy wait for their replay. */
+    public boolean hasPendingMerge() {
+        return !merges.isEmpty();
+    }
+
+    /** Returns whether a path waits for its replay. */
+    public boolean willReplay(String path) {
+        return merges.stream()
+                .flatMap(merge -> merge.edits().stream())
+                .anyMatch(edit -> edit.path().equals(path));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.quorum.votes.DeviceVote;
 import org.quorate.quorum.votes.VoteCount;
 import org.quorate.quorum.votes.VoteEffect;
 import org.quorate.quorum.votes.VoteEvent;
@@ -47,7 +48,17 @@ final class Votes implements Service {
         if (count != counted || ring != forTree.ring()) {
             counted = count;
             forTree = new RingVotes(
-                    count.quorate(), ring, configured, count.members(), count.totalVotes() - count.quorum());
+                    count.quorate(),
+                    ring,
+                    configured,
+                    count.members(),
+                    count.totalVotes() - count.quorum(),
+                    count.deviceVotes(),
+                    switch (count.devices().getOrDefault(node.id(), DeviceVote.ABSENT)) {
+                        case FOR -> RingVotes.Device.FOR;
+                        case ASKED -> RingVotes.Device.UNDECIDED;
+                        case ABSENT, SILENT, AGAINST -> RingVotes.Device.OTHER;
+                    });
         }
         return forTree;
     }
@@ -64,6 +75,11 @@ final class Votes implements Service {
     /** The node votes from now on. */
     void begin() {
         on(new VoteEvent.RulesChanged(rules));
+    }
+
+    /** The node withholds its votes from now on. */
+    void abstain() {
+        on(new VoteEvent.RulesChanged(rules.withoutVotes()));
     }
 
     VoteCount count() {
@@ -125,6 +141,7 @@ final class Votes implements Service {
                     node.world()
                             .note(() -> node + " counts " + count.totalVotes() + " votes, quorum " + count.quorum()
                                     + ": " + count.verdict());
+                    node.world().judge().recounted(node, count);
                     node.tree().votesMayHaveChanged();
                     node.observer().counted();
                 }

@@ -3,6 +3,7 @@ package org.quorate.simulator.ha;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -87,7 +88,7 @@ class SplitInHalvesTest {
     }
 
     private static void voteFor(RingWorld world, int index) {
-        world.device.favour(index);
+        world.device.favour(Optional.of(world.machines.get(index)));
         world.runFor(SETTLE_MILLIS);
     }
 
