@@ -56,7 +56,9 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
             var guests = startable(force, selected, log);
             var failed = start(guests, log, _ -> true, (guest, _) -> {
                 try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
+                    StaleCopyGuard.warn(host, host.files().local(guest), log);
                     reserved.start(line -> log.accept(guest + ": " + line));
+                    boot.settle(guest.id());
                 }
             });
             requireSuccess(failed, "start");

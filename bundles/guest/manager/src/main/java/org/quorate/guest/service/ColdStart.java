@@ -6,6 +6,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
- * Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate and has their storage.
+ * Starts the {@code onboot} guests once per boot of the machine, as soon as the node is quorate, knows that its files are current, and has their storage.
  *
  * @param waits receives the current reasons why guests wait
  */
@@ -30,6 +31,9 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration STORAGE_POLL = Duration.ofSeconds(3);
     private static final int MAX_PLUGIN_POLLS = 60;
+    private static final String STORAGE_REMEDY = "make the storage available; the start then continues";
+    private static final String NODES_REMEDY =
+            "the start then continues; 'pvenode startall' starts the guests without waiting";
     private static final Pattern DELAY = Pattern.compile("(?m)^startall-onboot-delay:[ \\t]*([0-9]{1,6})\\s*$");
 
     /** Blocks until the task has been started or is not needed. If the node stops first, its next run continues. */
@@ -88,18 +92,18 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
         var obstacle = host.gate().obstacle();
         obstacle.ifPresent(reason -> report("the onboot guests wait: " + reason, log));
         while (obstacle.isPresent()) {
-            waits.accept(List.of(finding("the onboot guests wait: " + obstacle.get())));
+            waits.accept(List.of(finding("the onboot guests wait: " + obstacle.get(), STORAGE_REMEDY)));
             bulk.pause().sleep(POLL);
             obstacle = host.gate().obstacle();
         }
         waits.accept(List.of());
     }
 
-    /** Goes through the startup order repeatedly, each time with the guests whose storage was missing. Names those that failed. */
+    /** Goes through the startup order repeatedly, each time with the guests that had to wait. Names those that failed. */
     private List<String> startAsStorageAppears(List<GuestFile> all, Consumer<String> log)
             throws GuestException, InterruptedException {
         var failures = new ArrayList<String>();
-        var waiting = new HashMap<Long, String>();
+        var waiting = new HashMap<Long, Finding>();
         var guests = all;
         while (true) {
             var check = new StorageCheck(host);
@@ -108,10 +112,9 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
             if (waiting.isEmpty()) {
                 return failures;
             }
-            waits.accept(waiting.entrySet().stream()
-                    .map(guest -> "the onboot guest " + guest.getKey() + " waits for its storage: " + guest.getValue())
-                    .sorted()
-                    .map(ColdStart::finding)
+            waits.accept(waiting.values().stream()
+                    .distinct()
+                    .sorted(Comparator.comparing(Finding::toString))
                     .toList());
             bulk.pause().sleep(STORAGE_POLL);
             guests = bulk.startable(
@@ -121,21 +124,50 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
         }
     }
 
-    /** Returns whether a guest has its storage. Keeps the reasons of the waiting guests, and logs each new one. */
-    private boolean admit(GuestId guest, StorageCheck check, Map<Long, String> waiting, Consumer<String> log)
+    /** Returns whether a guest may start now. Keeps the reasons of the waiting guests, and logs each new one. */
+    private boolean admit(GuestId guest, StorageCheck check, Map<Long, Finding> waiting, Consumer<String> log)
             throws GuestException, InterruptedException {
         var file = host.files().read(guest, host.files().node());
         var outage = file.isPresent() ? check.outage(file.get()) : Optional.<String>empty();
-        if (outage.isEmpty()) {
-            waiting.remove(guest.id());
-        } else if (!outage.get().equals(waiting.put(guest.id(), outage.get()))) {
-            report(guest + " waits for its storage: " + outage.get(), log);
+        if (outage.isPresent()) {
+            var reason = " waits for its storage: " + outage.get();
+            return hold(
+                    guest, reason, finding("the onboot guest " + guest.id() + reason, STORAGE_REMEDY), waiting, log);
         }
-        return outage.isEmpty();
+        var obstacle = staleCopy(guest);
+        if (obstacle.isPresent() && !waiting.containsKey(guest.id())) {
+            awaitQuorum(host.files().tree(), bulk.pause()); // a change of the membership must not upset the order
+            obstacle = staleCopy(guest);
+        }
+        if (obstacle.isPresent()) {
+            return hold(
+                    guest,
+                    " waits: " + obstacle.get(),
+                    finding("onboot guests wait: " + obstacle.get(), NODES_REMEDY),
+                    waiting,
+                    log);
+        }
+        waiting.remove(guest.id());
+        return true;
     }
 
-    private static Finding finding(String reason) {
-        return Finding.ofNode(Severity.WARNING, reason, "make the storage available; the start then continues");
+    private Optional<String> staleCopy(GuestId guest) throws GuestException {
+        var file = host.files().read(guest, host.files().node());
+        return file.isEmpty() || bulk.boot().isSettled(guest.id())
+                ? Optional.empty()
+                : new StaleCopyGuard(host, bulk.memberships().ha()).obstacle(file.get());
+    }
+
+    private static boolean hold(
+            GuestId guest, String reason, Finding finding, Map<Long, Finding> waiting, Consumer<String> log) {
+        if (!finding.equals(waiting.put(guest.id(), finding))) {
+            report(guest + reason, log);
+        }
+        return false;
+    }
+
+    private static Finding finding(String reason, String remedy) {
+        return Finding.ofNode(Severity.WARNING, reason, remedy);
     }
 
     private static void report(String message, Consumer<String> log) {
@@ -153,9 +185,16 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
 
     private void start(GuestId guest, Consumer<String> log) throws GuestException, InterruptedException {
         awaitQuorum(host.files().tree(), bulk.pause());
+        while (staleCopy(guest).isPresent()) { // the quorum was lost after the guest had been admitted
+            bulk.pause().sleep(POLL);
+        }
         try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
             if (bulk.boot().isSettled(guest.id()) || bulk.memberships().isHaManaged(guest)) {
                 log.accept("skipping " + guest + ", which has been stopped or added to HA in the meantime");
+                return;
+            }
+            if (host.files().read(guest, host.files().node()).isEmpty()) {
+                log.accept("skipping " + guest + ", which has moved to another node in the meantime");
                 return;
             }
             if ("backup".equals(reserved.settings().get("lock"))) {

@@ -20,7 +20,7 @@ public record GuestConflicts(ClusterTree tree) {
 
     /** Waits until this node has merged its changes, which can move the guest or reveal a conflict. */
     void awaitMerge(GuestId guest) throws GuestException, InterruptedException {
-        for (int poll = 0; tree.status().phase().startsWith("merging"); poll++) {
+        for (int poll = 0; isMerging(); poll++) {
             if (poll == MAX_POLLS) {
                 throw guest.error(
                         Kind.CONFLICT,
@@ -28,6 +28,10 @@ public record GuestConflicts(ClusterTree tree) {
             }
             Thread.sleep(POLL);
         }
+    }
+
+    boolean isMerging() {
+        return tree.status().phase().startsWith("merging");
     }
 
     void requireNone(GuestId guest) throws GuestException {

@@ -29,6 +29,7 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.storage.Volumes;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeWatch;
 
 /** Reserves the guests of this node for other bundles, and monitors them. */
 @Component(service = {GuestControl.class, LocalGuests.class})
@@ -49,8 +50,13 @@ public final class LocalGuests implements GuestControl {
 
     private final GuestHost host;
     private final GuestMonitor monitor;
+    private final TreeWatch watch;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-guests").factory());
+
+    /** Separate from {@link #timer}, whose polls can wait for a guest that does not respond. */
+    private final ScheduledExecutorService strayTimer =
+            Supervised.executor(Thread.ofVirtual().name("quorate-guest-strays").factory());
 
     /** Starts the monitor, whose first round waits for the node's start. */
     @Activate
@@ -76,10 +82,16 @@ public final class LocalGuests implements GuestControl {
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
                 job -> Thread.ofVirtual().name("quorate-guest-cleanup").start(Supervised.logged(job)));
         var _ = timer.scheduleWithFixedDelay(monitor::pollAll, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
+        var strays = new StrayGuests(host, strayTimer);
+        watch = tree.watch("nodes", strays::changed);
+        var _ = strayTimer.scheduleWithFixedDelay(
+                strays::changed, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
     }
 
     @Deactivate
     void close() {
+        watch.close();
+        strayTimer.shutdownNow();
         timer.shutdownNow();
     }
 

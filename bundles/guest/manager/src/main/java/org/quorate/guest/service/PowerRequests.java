@@ -92,11 +92,13 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         }
     }
 
-    private static void start(ReservedGuest reserved, GuestId guest, boolean skipLock, Consumer<String> log)
+    private void start(ReservedGuest reserved, GuestId guest, boolean skipLock, Consumer<String> log)
             throws GuestException, InterruptedException {
+        StaleCopyGuard.warn(host, host.files().local(guest), log);
         if (!reserved.start(skipLock, log)) {
             throw new GuestException(Kind.CONFLICT, guest + " is already running");
         }
+        boot.settle(guest.id());
     }
 
     private void requireRunning(ReservedGuest reserved, GuestId guest) throws GuestException, InterruptedException {

@@ -1,0 +1,60 @@
+package org.quorate.guest.service;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.quorate.guest.GuestException;
+import org.quorate.ha.HighAvailability;
+import org.quorate.pve.formats.ReplicationConfig;
+import org.quorate.pve.formats.StorageConfig;
+import org.quorate.tree.AbsentNode;
+
+/** Keeps guests from starting from an outdated copy of the cluster file system, in which they may not have moved to another node yet. */
+record StaleCopyGuard(GuestHost host, Supplier<Optional<HighAvailability>> ha) {
+    /** Returns why a guest must not start automatically. HA applies the same rule to its services, and fences nodes if it can. */
+    Optional<String> obstacle(GuestFile file) throws GuestException {
+        var absent = host.files().tree().absentNodes();
+        if (absent.stream().noneMatch(node -> node.mayBeAhead() || node.unseen()) || !couldRunElsewhere(file)) {
+            return Optional.empty();
+        }
+        var service = ha.get();
+        if (service.isPresent()) {
+            return service.get().automaticStartObstacle();
+        }
+        return possiblyAhead()
+                .map(nodes ->
+                        nodes + " may have newer files and run the same guests. Start or reconnect the missing nodes");
+    }
+
+    /** Warns the operator who starts a guest by hand. */
+    static void warn(GuestHost host, GuestFile file, Consumer<String> log) throws GuestException {
+        var guard = new StaleCopyGuard(host, Optional::empty);
+        var nodes = guard.possiblyAhead();
+        if (nodes.isPresent() && guard.couldRunElsewhere(file)) {
+            log.accept(
+                    "WARN: " + nodes.get() + " may have newer files, in which " + file.guest()
+                            + " runs on another node. Two processes can corrupt its disks; make sure that the missing nodes are off");
+        }
+    }
+
+    private Optional<String> possiblyAhead() {
+        return Optional.of(host.files().tree().absentNodes().stream()
+                        .filter(AbsentNode::mayBeAhead)
+                        .map(AbsentNode::name)
+                        .collect(Collectors.joining(", ")))
+                .filter(names -> !names.isEmpty());
+    }
+
+    /** A guest whose disks exist only here can have left only by a migration, which this node's copy would show. */
+    private boolean couldRunElsewhere(GuestFile file) throws GuestException {
+        var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
+        var disks = Disks.live(file.config()).stream()
+                .filter(disk -> !disk.isEmpty() && !disk.isCdrom() && !disk.isUnused())
+                .toList();
+        return disks.isEmpty()
+                || disks.stream().anyMatch(disk -> disk.volumeId().isEmpty() || Disks.isShared(disk, storages))
+                || ReplicationConfig.parse(host.files().bytes(ReplicationConfig.FILE)).jobs().stream()
+                        .anyMatch(job -> job.guest() == file.guest().id());
+    }
+}

@@ -1,0 +1,98 @@
+package org.quorate.guest.service;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.quorate.events.Severity;
+import org.quorate.guest.GuestException;
+
+/**
+ * Pauses the guests that run on this node although they belong to another one, as a merge can reveal. The other node may run them too.
+ * Pausing ends their writes at once and loses nothing, so the operator can decide which process survives.
+ */
+final class StrayGuests {
+    private static final Logger LOG = System.getLogger(StrayGuests.class.getName());
+    private static final long GATHER_MILLIS = 100;
+
+    /** During these operations, a guest has a process on two nodes, and the operation itself pauses one. */
+    private static final Set<String> MOVES = Set.of("migration", "HA move");
+
+    private final GuestHost host;
+    private final ScheduledExecutorService timer;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    StrayGuests(GuestHost host, ScheduledExecutorService timer) {
+        this.host = host;
+        this.timer = timer;
+    }
+
+    /** Schedules {@link #pauseAll}, after a change of the files. Does not block. */
+    void changed() {
+        try {
+            if (scheduled.compareAndSet(false, true)) {
+                var _ = timer.schedule(this::pauseAll, GATHER_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (RejectedExecutionException _) {
+            // the bundle is stopping
+        }
+    }
+
+    /** Pauses each stray process. */
+    void pauseAll() {
+        scheduled.set(false);
+        try {
+            var guests = new HashSet<>(host.active().guests());
+            if (!guests.isEmpty()) {
+                host.files().list(host.files().node()).forEach(guests::remove);
+            }
+            if (!guests.isEmpty() && new GuestConflicts(host.files().tree()).isMerging()) {
+                changed(); // this node may be about to replay the move of a guest to itself
+                return;
+            }
+            for (var guest : guests) {
+                pause(guest);
+            }
+        } catch (GuestException e) {
+            LOG.log(Level.WARNING, "cannot check whether the running guests belong to this node: {0}", e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void pause(GuestId guest) throws InterruptedException {
+        var reservations = host.reservations();
+        boolean reserved = reservations.tryAcquire(guest, "pause");
+        try {
+            // A backup or a replication run can hold the guest for hours, so this does not wait for the reservation.
+            var owner = host.files()
+                    .find(guest.id())
+                    .map(GuestFile::node)
+                    .filter(node -> !node.equals(host.files().node()));
+            if (owner.isEmpty()
+                    || reservations.holder(guest).filter(MOVES::contains).isPresent()) {
+                return;
+            }
+            var runtime = host.runtime(guest.type());
+            if (runtime.activity(guest.id())
+                    .filter(activity -> activity.state().equals("running"))
+                    .isPresent()) {
+                runtime.pause(guest.id(), true);
+                var message =
+                        guest + " was paused, because it belongs to node " + owner.get() + " and may run there too";
+                LOG.log(Level.ERROR, "{0}; run {1} on this node", message, guest.command("stop"));
+                host.record(guest, "suspended", Severity.ERROR, message);
+            }
+        } catch (GuestException e) {
+            LOG.log(Level.ERROR, "{0} belongs to another node and cannot be paused: {1}", guest, e.getMessage());
+        } finally {
+            if (reserved) {
+                reservations.release(guest);
+            }
+        }
+    }
+}
