@@ -1,7 +1,7 @@
 package org.quorate.tree;
 
 /**
- * Describes a configured node that has no replica in this partition. Whoever starts something automatically that could also run on that
+ * Describes a configured node that has no replica in this partition, or is still merging its changes into it. Whoever starts something automatically that could also run on that
  * node must wait while it {@link #mayBeAhead}.
  *
  * @param mayBeAhead whether the node may have a newer copy. It has none if this partition is a majority or the last survivor, or after

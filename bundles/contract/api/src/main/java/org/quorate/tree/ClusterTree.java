@@ -240,7 +240,7 @@ public interface ClusterTree {
     }
 
     /**
-     * Returns the configured nodes that have no replica in this partition, ordered by node id. Call it after {@link #sync}: while the
+     * Returns the configured nodes that have no replica in this partition or are still merging, ordered by node id. Call it after {@link #sync}: while the
      * replica is not synchronized, every other node is listed as possibly ahead.
      */
     default List<AbsentNode> absentNodes() {

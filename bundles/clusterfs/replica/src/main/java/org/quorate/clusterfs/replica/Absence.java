@@ -1,7 +1,7 @@
 package org.quorate.clusterfs.replica;
 
 /**
- * What a replica knows about a node that is not a member.
+ * What a replica knows about a node whose changes it may lack: one that is not a member, or is still merging.
  *
  * @param mayBeAhead whether the node may have a newer copy
  * @param unseen whether no member has met the node or seen it fenced since a cold start

@@ -109,6 +109,12 @@ final class Durability {
         return versions;
     }
 
+    /** Returns whether a member has changes to replay. Before its first report after a round, that is assumed if {@code diverged}. */
+    boolean mayBeMerging(Member member, boolean diverged) {
+        var report = reports.get(member);
+        return report != null && (report.merging() || (diverged && report.equals(Report.NONE)));
+    }
+
     /** Asks all members for a report, and returns false if this node must store its lineage first. */
     boolean callRoll(Effects effects) {
         return divergence.lineage() == requestedLineage && sent.callRoll(effects);

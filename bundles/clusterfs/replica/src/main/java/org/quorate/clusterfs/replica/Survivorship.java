@@ -1,10 +1,12 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.clusterfs.merge.Attendance;
 import org.quorate.clusterfs.replica.RingVotes.Device;
 import org.quorate.clusterfs.tree.Applied;
@@ -29,6 +31,9 @@ final class Survivorship {
     private final Set<Integer> fenced = new HashSet<>();
 
     private boolean withOlderMember;
+
+    /** Whether a member of the last round had continued without a majority. */
+    private boolean diverged;
 
     /** Whether the copy was current at the last roll call, and the quorum device has voted for no other partition since. */
     private boolean inOffice;
@@ -68,6 +73,8 @@ final class Survivorship {
     void met(StateRound round, Verdict verdict) {
         // Older members cannot say whether they have just started, and do not wait for unseen nodes themselves.
         withOlderMember = !round.olderMembers().isEmpty();
+        diverged = verdict.ancestries().values().stream()
+                .anyMatch(ancestry -> ancestry.provenance().fork() != 0);
         for (var ancestry : verdict.ancestries().values()) {
             var evidence = ancestry.evidence();
             withOlderMember |= evidence == null;
@@ -161,19 +168,23 @@ final class Survivorship {
                 || fenced.containsAll(absent);
     }
 
-    /** Returns the configured nodes that are not members, by id. The replica must be synchronized. */
+    /** Returns the other nodes that are not members, or still have changes to replay, by id. The replica must be synchronized. */
     List<Absence> absences() {
         var members = members();
         var absent = state.votes.others(members);
         boolean current = isCurrent(members, absent);
-        return absent.stream()
+        var merging = state.others().stream()
+                .filter(member -> durability.mayBeMerging(member, diverged))
+                .map(member -> new Absence(member.nodeId(), true, false, false));
+        var missing = absent.stream()
                 .filter(id -> id != state.self.nodeId())
-                .sorted(Integer::compareUnsigned)
                 .map(id -> new Absence(
                         id,
                         !current && !fenced.contains(id),
                         !witnessed.contains(id),
-                        attendance().fenced().contains(id)))
+                        attendance().fenced().contains(id)));
+        return Stream.concat(merging, missing)
+                .sorted(Comparator.comparing(Absence::nodeId, Integer::compareUnsigned))
                 .toList();
     }
 

@@ -21,7 +21,9 @@ import org.quorate.clusterfs.tree.Trees;
 class LineageCodecTest {
     private static final String NOT_UTF8 = Names.decode(new byte[] {'n', (byte) 0xE4});
 
-    private static final Provenance PROVENANCE = new Provenance(Provenance.Origin.CLUSTER, 3, List.of(2L));
+    private static final Provenance PROVENANCE = new Provenance(Provenance.Origin.CLUSTER, 3, List.of(2L))
+            .with(BranchLog.EMPTY.with(new BranchLog.Segment(-7, 1, 2, false)))
+            .with(new Attendance(Set.of(2), Set.of(3), Set.of(1, 2), 1000));
 
     private final Tree base = Trees.after(new Mkdir("dir"), new Create(NOT_UTF8));
     private final Tree own = Trees.after(base, new Write(NOT_UTF8, 0, new byte[] {1}), new Create("both"));
@@ -73,6 +75,16 @@ class LineageCodecTest {
         assertThat(resumed.merges()).isEmpty();
         assertThat(Objects.requireNonNull(resumed.branch()).base().version()).isEqualTo(base.version());
         assertThat(Lineage.resume(lineage, own.version(), winner).merges()).containsExactly(merge);
+    }
+
+    @Test
+    void anOlderDatabaseDoesNotInheritTheRecordsOfTheLastSurvivor() {
+        var stored = lineage.withTakeover(null).with((Branch) null);
+        assertThat(Lineage.resume(stored, own.version(), own).provenance().attendance())
+                .isEqualTo(PROVENANCE.attendance());
+        var resumed = Lineage.resume(stored, own.version(), base).provenance();
+        assertThat(resumed.attendance()).isEqualTo(Attendance.UNKNOWN);
+        assertThat(resumed.branches()).isEqualTo(BranchLog.EMPTY);
     }
 
     @Test

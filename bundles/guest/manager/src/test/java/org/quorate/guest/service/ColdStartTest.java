@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.guest.GuestException;
 import org.quorate.ha.HighAvailability;
+import org.quorate.tree.AbsentNode;
 
 class ColdStartTest {
     private final TestNode node;
@@ -127,6 +129,42 @@ class ColdStartTest {
         node.hasStorage = true;
         coldStart();
         assertThat(node.runtime.calls).containsExactly("start 102", "start 101", "start 103", "start 100");
+    }
+
+    @Test
+    void startsOnlyGuestsWithLocalDisksWhileAnAbsentNodeMayHaveNewerFiles() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
+        node.vm(101, "ide0: local:101/a.raw", "onboot: 1");
+        node.vm(103, "ide0: local:103/a.raw,shared=1", "onboot: 1");
+        node.tree.texts().put("replication.cfg", "local: 101-0\n\ttarget n2\n");
+        node.tree.absent = List.of(new AbsentNode(2, "n2", true, true, false));
+        var early = new ArrayList<String>();
+        node.pause = _ -> {
+            if (!node.manager.check().isEmpty() && early.isEmpty()) {
+                early.addAll(node.runtime.calls);
+                early.add(node.manager.check().getFirst().message());
+                // n2 returns with a copy in which one of the guests has moved.
+                node.tree.move("nodes/n1/qemu-server/103.conf", "nodes/n2/qemu-server/103.conf");
+                node.tree.absent = List.of();
+            }
+        };
+        reboot();
+        coldStart();
+        assertThat(early)
+                .satisfiesExactly(
+                        call -> assertThat(call).isEqualTo("start 100"),
+                        finding -> assertThat(finding).startsWith("onboot guests wait: n2 may have newer files"));
+        assertThat(node.runtime.guests).containsOnlyKeys(100L, 101L, 102L);
+    }
+
+    @Test
+    void aManualStartWarnsWhileAnAbsentNodeMayHaveNewerFiles() throws Exception {
+        assertThat(node.power(100, "start")).isEqualTo("OK");
+        assertThat(isLogged("WARN")).isFalse();
+        node.tree.absent = List.of(new AbsentNode(2, "n2", true, true, false));
+        assertThat(node.power(101, "start")).isEqualTo("OK");
+        assertThat(isLogged("WARN: n2 may have newer files, in which VM 101 runs on another node"))
+                .isTrue();
     }
 
     @Test

@@ -80,6 +80,11 @@ final class FakeRuntime implements GuestRuntime {
     }
 
     @Override
+    public void pause(long id, boolean paused) {
+        calls.add((paused ? "pause " : "resume ") + id);
+    }
+
+    @Override
     public boolean changeMedium(GuestSpec guest, String key) {
         calls.add("medium " + key + " " + (guest.volumes().get(key) instanceof Volume volume ? volume.id() : "none"));
         return true;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.quorate.plugin.kit.MemoryTree;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.TreeStatus;
 
 /** A cluster file system that other nodes change during a sync or a merge. */
@@ -13,6 +14,13 @@ final class SyncingTree extends MemoryTree {
 
     /** Stands for the changes of other nodes that a sync makes visible. */
     volatile Runnable onSync = () -> {};
+
+    volatile List<AbsentNode> absent = List.of();
+
+    @Override
+    public List<AbsentNode> absentNodes() {
+        return absent;
+    }
 
     @Override
     public CompletableFuture<Long> sync() {

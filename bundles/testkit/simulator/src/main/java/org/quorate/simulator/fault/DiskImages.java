@@ -21,8 +21,13 @@ public final class DiskImages {
         return images.containsKey(node);
     }
 
-    /** Takes an image of a node, which may be running. */
+    /** Takes an image of a node, which may be running, shortly after a change that will be undone later. */
     public void take(SimulatedNode node) {
+        world.client().createRevocable(node);
+        world.after(World.SECOND / 10, () -> copy(node));
+    }
+
+    private void copy(SimulatedNode node) {
         world.note(() ->
                 "an image of " + node + " is taken at version " + node.disk().version());
         images.put(node, node.disk().image());

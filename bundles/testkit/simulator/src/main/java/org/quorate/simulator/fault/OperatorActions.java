@@ -43,7 +43,7 @@ final class OperatorActions {
         });
         if (chance.oneIn(2)) { // a node that returns loses its link again, often before it votes
             nemesis.later(
-                    ends + chance.magnitude(World.SECOND / 10, 3 * World.SECOND),
+                    ends + chance.magnitude(World.SECOND / 100, 2 * World.SECOND),
                     () -> nemesis.isolate(nemesis.any(chance), detected));
         }
         if (chance.oneIn(2)) {

@@ -108,7 +108,7 @@ final class HaNemesis {
                         && machine.process()
                                 .filter(process -> new OnbootGuest(world, process).takeOver())
                                 .isPresent();
-            case OLD_IMAGE -> !machine.isSeparated() && saveOrRestoreImage(machine);
+            case OLD_IMAGE -> !machine.isSeparated() && saveOrRestoreImage(machine, chance);
             case SLOW_DISK, FROZEN_DISK, PACKET_SIZE, LOW_BANDWIDTH, CPU_STARVATION ->
                 world.cluster
                         .nemesis()
@@ -226,10 +226,13 @@ final class HaNemesis {
         split(chance);
     }
 
-    private boolean saveOrRestoreImage(Machine machine) {
+    private boolean saveOrRestoreImage(Machine machine, Chance chance) {
         var images = world.cluster.nemesis().images();
         if (!images.has(world.node(machine))) {
             images.take(world.node(machine));
+            return false;
+        }
+        if (chance.oneIn(2)) {
             return false;
         }
         machine.powerOff("to be restored from an image");

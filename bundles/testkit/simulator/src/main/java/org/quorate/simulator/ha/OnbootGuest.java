@@ -7,28 +7,37 @@ record OnbootGuest(RingWorld world, NodeProcess process) {
 
     private static final long POLL_MILLIS = 1000;
 
+    /** A node pauses a guest within this time. A guest that another node has started needs longer before its first write. */
+    private static final long PAUSE_MILLIS = 200;
+
+    private static final long LAUNCH_MILLIS = 500;
+
     void begin() {
         process.after(POLL_MILLIS, this::poll);
+        process.after(PAUSE_MILLIS, this::pauseIfStray);
     }
 
     private void poll() {
-        begin();
+        process.after(POLL_MILLIS, this::poll);
         var machine = process.machine;
-        if (machine.isSeparated() || !world.node(machine).isQuorate()) {
-            return;
-        }
-        if (!isHere() && !world.node(machine).tree().hasPendingMerge()) {
-            world.takeovers.onbootGuestHasLeft(machine);
-        }
-        if (machine.coldStartedInBoot != machine.boot()) {
+        if (!machine.isSeparated() && world.node(machine).isQuorate() && machine.coldStartedInBoot != machine.boot()) {
             process.store.writes.sync(error -> {
-                if (error.isEmpty() && (!isHere() || mayStart())) {
+                if (error.isEmpty() && !world.node(machine).tree().isMerging() && (!isHere() || mayStart())) {
                     machine.coldStartedInBoot = machine.boot();
                     start();
                 }
             });
-        } else if (!isHere() && !world.node(machine).tree().isMerging() && machine.services.remove(ID) != null) {
-            world.note(machine + " pauses " + ID + ", which belongs to another node");
+        }
+    }
+
+    private void pauseIfStray() {
+        process.after(PAUSE_MILLIS, this::pauseIfStray);
+        var machine = process.machine;
+        if (!machine.isSeparated() && !isHere() && !world.node(machine).tree().isMerging()) {
+            world.takeovers.onbootGuestHasLeft(machine);
+            if (machine.services.remove(ID) != null) {
+                world.note(machine + " pauses " + ID + ", which belongs to another node");
+            }
         }
     }
 
@@ -42,14 +51,16 @@ record OnbootGuest(RingWorld world, NodeProcess process) {
 
     private void start() {
         var machine = process.machine;
-        if (isHere()
-                && !world.node(machine).tree().isMerging()
-                && machine.services.put(ID, Machine.Extent.WHOLE) == null) {
+        if (!isHere() || machine.runs(ID)) {
+            return;
+        }
+        world.checks.startsOnboot(machine);
+        process.after(LAUNCH_MILLIS, () -> {
             world.note(machine + " starts " + ID);
-            world.checks.startsOnboot(machine);
+            machine.services.put(ID, Machine.Extent.WHOLE);
             world.takeovers.onbootGuestStarted(machine);
             world.started(machine, ID, false);
-        }
+        });
     }
 
     /** Takes the guest over from a machine that is off, as an operator does. The operator heeds the warning of a manual start. */
@@ -63,8 +74,8 @@ record OnbootGuest(RingWorld world, NodeProcess process) {
         int boot = world.machine(owner).boot();
         process.store.writes.rename(
                 ClusterFiles.guestPath(ID, owner), ClusterFiles.guestPath(ID, process.machine.name), error -> {
+                    world.takeovers.onbootGuestHasLeft(world.machine(owner));
                     if (error.isEmpty() && world.machine(owner).boot() == boot && mayStart()) {
-                        world.takeovers.onbootGuestHasLeft(world.machine(owner));
                         start();
                     }
                 });

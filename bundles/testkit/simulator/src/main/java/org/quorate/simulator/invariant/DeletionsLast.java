@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.simulator.Invariant;
@@ -46,16 +47,27 @@ final class DeletionsLast {
         deleted.values().forEach(holders -> holders.remove(node));
     }
 
+    /** A replay creates an entry as a change, and an older copy that wins brings it along. */
+    void made(Applied applied) {
+        applied.put().forEach(entry -> checkDeleted(entry.path()));
+    }
+
     void atRest(List<SimulatedNode> core) {
         var replica = core.getFirst().tree().replica();
-        deleted.forEach((path, holders) -> {
-            if (replica == null || replica.tree().find(path) == null) {
-                judge.checked(Invariant.I24);
-            } else if (holders.isEmpty() || writes.majorityWasOutdated()) {
-                judge.gap(Invariant.I24, "the deletion of " + path + " was lost with the databases that had stored it");
-            } else {
-                throw judge.violated(Invariant.I24, path + " exists again after a majority has deleted it");
+        for (var path : List.copyOf(deleted.keySet())) {
+            if (replica != null && replica.tree().find(path) != null) {
+                checkDeleted(path);
             }
-        });
+            judge.checked(Invariant.I24);
+        }
+    }
+
+    private void checkDeleted(String path) {
+        var holders = deleted.remove(path);
+        if (holders != null && !holders.isEmpty() && !writes.majorityWasOutdated()) {
+            throw judge.violated(Invariant.I24, path + " exists again after a majority has deleted it");
+        } else if (holders != null) {
+            judge.gap(Invariant.I24, "the deletion of " + path + " was lost with the databases that had stored it");
+        }
     }
 }

@@ -220,6 +220,9 @@ public final class Judge {
                 guests.made(node, made.applied());
                 versions.made(node, made.applied());
                 releases.made(node, made);
+                if (made.own()) {
+                    deletions.made(made.applied());
+                }
             }
         }
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.tree.Entry;
 import org.quorate.simulator.world.Chance;
 import org.quorate.simulator.world.Happening;
 import org.quorate.simulator.world.World;
@@ -121,8 +122,8 @@ public final class Client {
             case 9, 10, 11, 12 -> lock(node);
             case 13, 14 -> guest(tree);
             case 15 -> configure(tree);
-            case 16, 17 -> tree.ask(new Change.Mkdir(REVOCABLE + revocable++), -1);
-            case 18, 19 -> revoke(tree);
+            case 16 -> createRevocable(node);
+            case 17, 18, 19 -> revoke(tree);
             default -> {
                 int number = nextWrite();
                 tree.ask(new Change.Mkdir(path(number)), number);
@@ -130,11 +131,24 @@ public final class Client {
         }
     }
 
+    /** Creates an entry that a client will delete later, if the node runs. */
+    public void createRevocable(SimulatedNode node) {
+        if (node.runs()) {
+            node.tree().ask(new Change.Mkdir(REVOCABLE + revocable++), -1);
+            node.afterRequest();
+        }
+    }
+
     private void revoke(TreeProcess process) {
         var tree = process.tree();
-        var path = REVOCABLE + writes.below(Math.max(1, revocable));
-        if (tree != null && tree.find(path) != null) {
-            process.ask(new Change.Delete(path), -1);
+        var entries = tree == null
+                ? List.<Entry>of()
+                : tree.children(0).stream()
+                        .filter(entry -> entry.name().startsWith(REVOCABLE))
+                        .toList();
+        if (!entries.isEmpty()) {
+            process.ask(
+                    new Change.Delete(entries.get(writes.below(entries.size())).path()), -1);
         }
     }
 

@@ -1,0 +1,71 @@
+package org.quorate.guest.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.pve.formats.GuestType;
+
+class StrayGuestsTest {
+    private static final GuestId GUEST = new GuestId(GuestType.QEMU, 100);
+
+    @AutoClose("shutdownNow")
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+    private final TestNode node;
+    private final StrayGuests strays;
+
+    StrayGuestsTest(@TempDir Path root) throws Exception {
+        node = new TestNode(root);
+        node.vm(100, "ide0: local:100/a.raw");
+        node.power(100, "start");
+        strays = new StrayGuests(node.host, timer);
+        timer.shutdown(); // the tests call it themselves
+    }
+
+    private void moveToN2() {
+        node.tree.move("nodes/n1/qemu-server/100.conf", "nodes/n2/qemu-server/100.conf");
+    }
+
+    private boolean isPausedAfterACheck() {
+        strays.pauseAll();
+        return node.events.stream().anyMatch(event -> event.startsWith("guest.suspended 100"));
+    }
+
+    @Test
+    void pausesAGuestThatBelongsToAnotherNodeEvenDuringABackup() throws Exception {
+        assertThat(isPausedAfterACheck()).isFalse();
+        moveToN2();
+        node.host.reservations().acquire(GUEST, "backup", Duration.ZERO);
+        assertThat(isPausedAfterACheck()).isTrue();
+        assertThat(node.runtime.calls).last().asString().startsWith("pause 100");
+        assertThat(node.host.reservations().holder(GUEST)).contains("backup");
+    }
+
+    @Test
+    void leavesAMigrationAlone() throws Exception {
+        node.host.reservations().acquire(GUEST, "migration", Duration.ZERO);
+        moveToN2();
+        assertThat(isPausedAfterACheck()).isFalse();
+    }
+
+    @Test
+    void waitsForTheEndOfTheMergeOfThisNode() {
+        moveToN2();
+        node.tree.phase = () -> "merging the changes that this node made while it was separated";
+        assertThat(isPausedAfterACheck()).isFalse();
+        node.tree.phase = () -> "synced";
+        assertThat(isPausedAfterACheck()).isTrue();
+    }
+
+    @Test
+    void leavesAGuestWithoutAConfigurationAlone() {
+        node.tree.texts().remove("nodes/n1/qemu-server/100.conf");
+        assertThat(isPausedAfterACheck()).isFalse();
+    }
+}
