@@ -10,7 +10,8 @@
  *   WITHOUT_STORED_QUORUM  acknowledge when one node has stored the write   (write_is_kept)
  *   WITHOUT_FORK           replay only a node's own unconfirmed changes     (write_is_kept)
  *   WITHOUT_FENCING        ignore fencing records in the election           (fenced_copy_loses)
- *   WITHOUT_ORIGIN         ignore the origin in the election                (newcomer_loses)
+  *   WITHOUT_STORED_MAJORITY forget the last majority with the process       (later_work_wins)
+ *   WITHOUT_ORIGIN          ignore the origin in the election                (newcomer_loses)
  */
 #ifndef GROUPS
 #define GROUPS 3 /* the groups that may change something; one more meeting is checked in every state */
@@ -32,6 +33,7 @@ typedef Copy {
     byte fork;    /* 0 if a majority has stored the copy */
     bool outside; /* the origin: the copy was not written in this cluster */
     bool record;  /* it has the fencing record of the victim */
+    bool returned; /* the victim has confirmed it in a majority without the fencing node, after it was fenced */
     bool replay   /* this node has yet to replay the write */
 };
 
@@ -49,15 +51,22 @@ bool written, awaited, others_written;
 /* What only the assertions know. */
 bool acknowledged, by_majority;
 bool fence_used;
+byte fencers;
 bool fenced; /* the victim was fenced, and has not been in a majority since */
 
 hidden byte i, best, highest, holders, set_aside, joint_fork, from, replays, available;
-hidden byte write_is_kept, fenced_copy_loses, newcomer_loses;
+hidden byte write_is_kept, fenced_copy_loses, later_work_wins, newcomer_loses;
 
 #ifdef WITHOUT_ORIGIN
 #define is_outside(n) false
 #else
 #define is_outside(n) memory[n].outside
+#endif
+
+#ifdef WITHOUT_STORED_MAJORITY
+#define has_returned false
+#else
+#define has_returned memory[VICTIM].returned
 #endif
 
 #define stored_by(v) ((stored[0] >= (v)) | (stored[1] >= (v)) << 1 | (stored[2] >= (v)) << 2)
@@ -76,7 +85,7 @@ inline elect(set) {
 #ifndef WITHOUT_FENCING
     each(i) {
         if
-        :: has(set, VICTIM) && has(set, i) && memory[i].fork && memory[i].record && !memory[VICTIM].record &&
+        :: has(set, VICTIM) && has(set, i) && memory[i].fork && memory[i].record && !memory[VICTIM].record && !has_returned &&
                 (last_majority == 0 || (last_majority & holders_of(i, set))) ->
             set_aside = holders_of(VICTIM, set)
         :: else
@@ -125,6 +134,8 @@ inline check(set) {
     must_replay(NEWCOMER);
     newcomer_loses = !has(set, NEWCOMER) || (best != NEWCOMER && !replays);
     assert(newcomer_loses);
+    later_work_wins = !(memory[VICTIM].returned && has(set_aside, VICTIM));
+    assert(later_work_wins);
     available = memory[best].file != 0;
     each(i) {
         if
@@ -141,7 +152,8 @@ inline check(set) {
 }
 
 inline assign(to, source) {
-    to.version = source.version; to.file = source.file; to.fork = source.fork; to.record = source.record
+    to.version = source.version; to.file = source.file; to.fork = source.fork; to.record = source.record;
+    to.returned = source.returned
 }
 
 inline dissolve() {
@@ -159,6 +171,7 @@ inline form(set) {
     memory[best].version = (highest > memory[best].version -> highest + 1 : highest);
     memory[best].fork = (joint_fork || confirmed -> joint_fork : memory[best].version);
     memory[best].version = (confirmed -> confirmed : memory[best].version);
+    memory[best].returned = (confirmed -> fence_used && has(set, VICTIM) && !(set & fencers) : memory[best].returned);
     each(i) {
         if
         :: has(set, i) -> assign(memory[i], memory[best])
@@ -239,7 +252,7 @@ init {
     :: d_step { group && !confirmed && !others_written -> apply(2, false, false); others_written = true }
     :: d_step {
         group && !confirmed && !has(group, VICTIM) && !fence_used ->
-        power_off(VICTIM); apply(1, false, true); fenced = true; fence_used = true
+        power_off(VICTIM); apply(1, false, true); fenced = true; fence_used = true; fencers = group
     }
     :: d_step { check(3); check(5); check(6); check((ALL | bit(NEWCOMER))) }
     od
