@@ -9,8 +9,13 @@ run() {
 }
 
 run_on_all() {
+    run_on "$1" "${NODES[@]}"
+}
+
+# run_on COMMAND N...: runs the command on these containers in parallel.
+run_on() {
     local n pids=() pid
-    for n in "${NODES[@]}"; do
+    for n in "${@:2}"; do
         run "$n" "$1" &
         pids+=($!)
     done

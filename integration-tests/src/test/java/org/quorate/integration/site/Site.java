@@ -10,31 +10,47 @@ import org.quorate.integration.packages.Containers;
 import org.quorate.integration.packages.Debian;
 import org.quorate.integration.packages.Packages;
 
-/** A cluster of three Debian machines with the packages, three networks, and local and shared storage. Start one per test class. */
+/** Three Debian machines with a cluster of the packages, three networks, and local and shared storage. Start one per test class. */
 public final class Site implements AutoCloseable {
     private static final int SIZE = 3;
 
-    private final Containers machines;
-    private final List<Node> nodes;
-
-    private Site(Path directory, Containers machines) {
-        this.machines = machines;
-        nodes = IntStream.rangeClosed(1, SIZE)
-                .mapToObj(id -> new Node(id, machines, new Faults(directory, id)))
-                .toList();
+    /** The roles of the three machines. Each shape has three votes. */
+    public enum Shape {
+        THREE_NODES,
+        /** The third machine runs Debian's {@code corosync-qnetd}, which the nodes reach over the management network. */
+        TWO_NODES_AND_QDEVICE
     }
 
-    /** Starts a site with the {@linkplain Debian#selected selected release} in an empty directory, and waits until it is healthy. */
+    private final Containers machines;
+    private final List<Node> hosts;
+    private final List<Node> nodes;
+
+    private Site(Path directory, Containers machines, Shape shape) {
+        this.machines = machines;
+        hosts = IntStream.rangeClosed(1, SIZE)
+                .mapToObj(id -> new Node(id, machines, new Faults(directory, id)))
+                .toList();
+        nodes = shape == Shape.THREE_NODES ? hosts : hosts.subList(0, 2);
+    }
+
+    /** Starts three nodes with the {@linkplain Debian#selected selected release} in an empty directory, and waits until it is healthy. */
     public static Site start(Path directory) throws IOException {
         return start(directory, Debian.selected());
     }
 
     public static Site start(Path directory, Debian release) throws IOException {
+        return start(directory, release, Shape.THREE_NODES);
+    }
+
+    public static Site start(Path directory, Debian release, Shape shape) throws IOException {
         Requires.programs("gcc", "nft", "tc");
         Packages.copyTo(directory.resolve("share/first"));
-        var site = new Site(directory, new Containers(directory, SIZE, release));
+        var site = new Site(directory, new Containers(directory, SIZE, release), shape);
         try {
-            Scripts.command("site", "setup", directory).output();
+            var setup = shape == Shape.THREE_NODES
+                    ? Scripts.command("site", "setup", directory)
+                    : Scripts.command("site", "setup", "--qdevice", directory);
+            setup.output();
             site.awaitHealthy();
             return site;
         } catch (AssertionError | RuntimeException e) {
@@ -45,13 +61,26 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    /** Returns node 1, 2 or 3. */
+    /** Returns a node of the cluster; the first is 1. */
     public Node node(int id) {
         return nodes.get(id - 1);
     }
 
+    /** Returns the nodes of the cluster, without the QNetd host. */
     public List<Node> nodes() {
         return nodes;
+    }
+
+    /** Returns the machine that runs the unit {@code corosync-qnetd}. */
+    public Node qnetdHost() {
+        if (!hasQnetdHost()) {
+            throw new IllegalStateException("a site of three nodes has no QNetd host");
+        }
+        return hosts.getLast();
+    }
+
+    private boolean hasQnetdHost() {
+        return nodes.size() < hosts.size();
     }
 
     /** Returns the directory that every node sees as {@code /share}. Its subdirectory {@code storage} is the storage {@code shared}. */
@@ -90,17 +119,20 @@ public final class Site implements AutoCloseable {
     public void awaitHealthy() {
         for (var node : nodes) {
             node.awaitVotes(SIZE);
-            node.await("corosync-cfgtool -s | grep -cw connected", "^" + 2 * (SIZE - 1) + "\n");
+            node.await("corosync-cfgtool -s | grep -cw connected", "^" + 2 * (nodes.size() - 1) + "\n");
             node.await("hostname >/etc/pve/local/probe; rm /etc/pve/local/probe; echo written", "^written");
         }
     }
 
-    /** Removes all faults, boots the nodes that are off, and waits until the site is healthy. Guests and files remain. */
+    /** Removes all faults, boots the machines that are off, starts a stopped QNetd server, and waits until the site is healthy. Guests and files remain. */
     public void recover() {
-        nodes.forEach(node -> node.faults().heal());
-        var off = nodes.stream().filter(node -> !node.isOn()).toList();
+        hosts.forEach(node -> node.faults().heal());
+        var off = hosts.stream().filter(node -> !node.isOn()).toList();
         off.forEach(Node::powerOn);
         off.forEach(node -> machines.awaitBoot(node.id()));
+        if (hasQnetdHost()) {
+            qnetdHost().run("systemctl start corosync-qnetd");
+        }
         awaitHealthy();
     }
 
@@ -110,6 +142,9 @@ public final class Site implements AutoCloseable {
                 journalctl --no-pager -n 150 -u 'quorate*'
                 tail -v -n 30 /var/lib/quorate/state/replication/jobs/* || true
                 find /var/lib/quorate/run/qemu/*/log /var/log/quorate/tasks -type f -exec tail -v -n 30 {} +"""));
+        if (hasQnetdHost()) {
+            qnetdHost().attempt("journalctl --no-pager -n 50 -u corosync-qnetd; corosync-qnetd-tool -lv");
+        }
     }
 
     @Override
