@@ -111,8 +111,8 @@ final class QuorumReader {
                 "tie_breaker",
                 value -> value.matches("lowest|highest|[1-9][0-9]{0,9}"),
                 "must be lowest, highest or a node id");
-        if (!net.text("keep_active_partition_tie_breaker").orElse("off").matches("on|off")) {
-            net.warning("keep_active_partition_tie_breaker", "is treated as off", "set it to on or off");
+        if (!net.text("keep_active_partition_tie_breaker").orElse("on").matches("on|off")) {
+            net.warning("keep_active_partition_tie_breaker", "is treated as on", "set it to on or off");
         }
         return Optional.of(new QuorumOptions.Net(
                 host.get(),

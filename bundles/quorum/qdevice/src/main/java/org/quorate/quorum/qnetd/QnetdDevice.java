@@ -38,6 +38,9 @@ public final class QnetdDevice {
     /** Not all nodes are to come back at once. */
     private static final int MAX_PAUSE_MILLIS = 4500;
 
+    /** Exceeds the other nodes' pause by the time for a TLS handshake, or for a repeated SYN. */
+    private static final int HEAD_START_MILLIS = MAX_PAUSE_MILLIS + 2500;
+
     /** Questions in a heartbeat. */
     static final int BEATS = 4;
 
@@ -76,7 +79,7 @@ public final class QnetdDevice {
     // Of the worker.
 
     private @Nullable QuorumStatus status;
-    private boolean hasLeftRing;
+    private final ReconnectOrder order = new ReconnectOrder();
     private String problem = "";
     private Heuristics.Result lastResult = Heuristics.Result.UNDEFINED;
 
@@ -129,14 +132,11 @@ public final class QnetdDevice {
         try {
             while (true) {
                 var server = wanted;
-                if (server.isPresent() && hasLeftRing) {
-                    pause(Integer.MAX_VALUE);
-                } else if (server.isPresent()) {
+                if (server.isPresent()) {
                     votes.say(Opinion.SILENT, RingId.NONE);
-                    boolean again = ask(server.get());
-                    boolean changed = !wanted.equals(server);
-                    int pause = again ? ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS) : LONG_PAUSE_MILLIS;
-                    pause(changed ? 0 : pause);
+                    // Without a ring, this machine may be a clone, whose packets would break the original's connection.
+                    int pause = isInRing() ? ask(server.get()) : Integer.MAX_VALUE;
+                    pause(wanted.equals(server) ? pause : 0);
                 } else {
                     votes.leave();
                     pause(Integer.MAX_VALUE);
@@ -147,14 +147,16 @@ public final class QnetdDevice {
         }
     }
 
+    private boolean isInRing() {
+        return status != null && !status.ring().equals(RingId.NONE);
+    }
+
     private void counted(QuorumStatus next) {
-        boolean hadRing = hasLeftRing || (status != null && !status.ring().equals(RingId.NONE));
-        hasLeftRing = hadRing && next.ring().equals(RingId.NONE);
         status = next;
         report.counted(next);
     }
 
-    /** Returns early if the configuration changes, or if the node returns to a ring. */
+    /** Returns early if the configuration changes, or if the node enters a ring after it had none. */
     private void pause(int millis) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
@@ -166,9 +168,9 @@ public final class QnetdDevice {
                     return;
                 }
                 case Event.Counted(var next) -> {
-                    boolean hadLeft = hasLeftRing;
+                    boolean hadRing = isInRing();
                     counted(next);
-                    if (hadLeft && !hasLeftRing) {
+                    if (!hadRing && isInRing()) {
                         return;
                     }
                 }
@@ -177,12 +179,16 @@ public final class QnetdDevice {
         }
     }
 
-    /** As long as it answers. Whether it is worth to ask again soon. */
-    private boolean ask(QnetdSettings server) throws InterruptedException {
+    /** Runs one connection to its end, and returns the pause before the next in milliseconds. */
+    private int ask(QnetdSettings server) throws InterruptedException {
         try (var connection = Connection.open(server, certificates)) {
+            if (order.mustWait(status != null && status.quorate()) && server.keepActive()) {
+                tell(server, "this node waits until the partition that had the vote has reconnected");
+                return HEAD_START_MILLIS;
+            }
             Thread.ofVirtual().name("quorate-qnetd-reader").start(() -> read(connection));
             try {
-                return converse(server, connection);
+                return converse(server, connection) ? shortPause() : LONG_PAUSE_MILLIS;
             } finally {
                 runs.stop();
                 votes.say(
@@ -190,9 +196,14 @@ public final class QnetdDevice {
                         RingId.NONE); // before the QNetd server sees that this node is gone, and asks others
             }
         } catch (IOException e) {
+            order.lostServer();
             tell(server, String.valueOf(e.getMessage()));
-            return true;
+            return shortPause();
         }
+    }
+
+    private static int shortPause() {
+        return ThreadLocalRandom.current().nextInt(MAX_PAUSE_MILLIS);
     }
 
     private void read(Connection connection) {
@@ -219,6 +230,7 @@ public final class QnetdDevice {
                 switch (effect) {
                     case Effect.Send(var message) -> connection.send(message);
                     case Effect.Say(var opinion, var ring) -> {
+                        order.decided(opinion);
                         report.decided(opinion, session.memberCount());
                         say(opinion, ring);
                     }
@@ -256,9 +268,9 @@ public final class QnetdDevice {
                     counted(next);
                     // The server would wait for this node's view of the new membership before it gives any node its
                     // vote.
-                    yield hasLeftRing
-                            ? List.of(new Effect.End("this node has left the ring", true))
-                            : session.counted(next);
+                    yield isInRing()
+                            ? session.counted(next)
+                            : List.of(new Effect.End("this node has left the ring", true));
                 }
                 case Event.Came(var from, var message) -> {
                     if (from != connection) {
@@ -269,8 +281,12 @@ public final class QnetdDevice {
                 }
                 case Event.Checked(var source, var result) ->
                     runs.isCurrent(source) ? checked(session, result) : List.of();
-                case Event.Broke(var from, var why) ->
-                    from == connection ? List.of(new Effect.End(why, true)) : List.of();
+                case Event.Broke(var from, var why) -> {
+                    if (from != connection) {
+                        yield List.of();
+                    }
+                    throw new IOException(why);
+                }
             };
         }
     }

@@ -5,7 +5,6 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.HeuristicsOptions;
 import org.quorate.config.QuorumOptions;
-import org.quorate.node.mode.PassiveMode;
 
 /**
  * Holds the settings that a node needs to request a vote from the QNetd server.
@@ -43,8 +42,8 @@ record QnetdSettings(
                 cluster.document().sections("quorum.device.net").stream()
                         .flatMap(section -> section.value("keep_active_partition_tie_breaker").stream())
                         .findFirst()
-                        .map("on"::equals)
-                        .orElseGet(PassiveMode::isBelowProxmox));
+                        .filter("off"::equals)
+                        .isEmpty());
     }
 
     /** Returns whether the other settings can use the same connection. The node list and the heuristics may differ. */

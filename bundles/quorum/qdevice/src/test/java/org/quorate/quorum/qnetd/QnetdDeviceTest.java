@@ -56,7 +56,7 @@ class QnetdDeviceTest {
     private @Nullable Process server;
     private int port;
     private String model = "net";
-    private String keepActive = "off";
+    private String moreOptions = "";
     private volatile Heuristics.Mode mode = Heuristics.Mode.OFF;
 
     @TempDir
@@ -247,7 +247,7 @@ class QnetdDeviceTest {
                       host: %s
                       port: %d
                       tls: %s
-                      keep_active_partition_tie_breaker: %s
+                      %s
                     }
                     heuristics {
                       mode: %s
@@ -255,7 +255,9 @@ class QnetdDeviceTest {
                     }
                   }
                 }
-                """.formatted(model, address, port, tls, keepActive, mode.name().toLowerCase(Locale.ROOT)), "test");
+                """.formatted(
+                        model, address, port, tls, moreOptions, mode.name().toLowerCase(Locale.ROOT)),
+                "test");
         var members = new ClusterMembers(
                 id,
                 List.of(
@@ -291,7 +293,6 @@ class QnetdDeviceTest {
 
     @Test
     void aReturningNodeThatIsIsolatedDoesNotTakeTheVoteOfTheActivePartition() throws Exception {
-        keepActive = "on";
         arbitrate("off");
         var second = new Node(2, "off");
         second.isIn(8, 2);
@@ -300,6 +301,39 @@ class QnetdDeviceTest {
         first.isIn(12, 1);
         first.hears("AGAINST 12");
         assertThat(second.heard).doesNotContain("AGAINST 8");
+    }
+
+    @Test
+    void theTieBreakerAloneDecidesIfTheActivePartitionIsNotKept() throws Exception {
+        moreOptions = "keep_active_partition_tie_breaker: off";
+        arbitrate("off");
+        var second = new Node(2, "off");
+        second.isIn(8, 2);
+        second.hears("FOR 8");
+        var first = new Node(1, "off");
+        first.isIn(12, 1);
+        first.hears("FOR 12");
+        second.hears("AGAINST 8");
+    }
+
+    /** The nodes reconnect after random pauses, so one round could pass by chance. */
+    @Test
+    void theActivePartitionKeepsTheVoteAcrossRestartsOfTheServer() throws Exception {
+        arbitrate("off");
+        var second = new Node(2, "off");
+        second.isIn(8, 2);
+        second.hears("FOR 8");
+        var first = new Node(1, "off");
+        first.isIn(12, 1);
+        first.hears("AGAINST 12");
+        for (int restarts = 0; restarts < 4; restarts++) {
+            stopServer();
+            first.hears("SILENT 0");
+            second.hears("SILENT 0");
+            arbitrate("off");
+            first.hears("AGAINST 12");
+            second.hears("FOR 8");
+        }
     }
 
     @Test
