@@ -3,6 +3,7 @@ package org.quorate.integration.site;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.quorate.integration.nodes.Requires;
@@ -21,11 +22,14 @@ public final class Site implements AutoCloseable {
         TWO_NODES_AND_QDEVICE
     }
 
+    private final Path directory;
     private final Containers machines;
+    private final List<Node> clones = new ArrayList<>();
     private final List<Node> hosts;
     private final List<Node> nodes;
 
     private Site(Path directory, Containers machines, Shape shape) {
+        this.directory = directory;
         this.machines = machines;
         hosts = IntStream.rangeClosed(1, SIZE)
                 .mapToObj(id -> new Node(id, machines, new Faults(directory, id)))
@@ -79,6 +83,22 @@ public final class Site implements AutoCloseable {
         return hosts.getLast();
     }
 
+    /** Copies a node's files and IP addresses to a new machine on the same switches. The clone is off, and has a number above 3. */
+    public Node cloneOf(Node original) {
+        int id = Integer.parseInt(Scripts.command("containers", "clone", directory, original.id())
+                .output()
+                .strip());
+        var clone = new Node(id, machines, new Faults(directory, id));
+        clones.add(clone);
+        return clone;
+    }
+
+    /** Switches a clone off and disconnects it, because the interfaces of a container still answer ARP requests while it is off. */
+    public void remove(Node clone) {
+        clone.faults().cut(Network.values());
+        clone.cutPower();
+    }
+
     private boolean hasQnetdHost() {
         return nodes.size() < hosts.size();
     }
@@ -124,8 +144,9 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    /** Removes all faults, boots the machines that are off, starts a stopped QNetd server, and waits until the site is healthy. Guests and files remain. */
+    /** Switches clones off, removes all faults, boots the machines that are off, starts a stopped QNetd server, and waits until the site is healthy. Guests and files remain. */
     public void recover() {
+        clones.stream().filter(Node::isOn).forEach(this::remove);
         hosts.forEach(node -> node.faults().heal());
         var off = hosts.stream().filter(node -> !node.isOn()).toList();
         off.forEach(Node::powerOn);
@@ -142,6 +163,7 @@ public final class Site implements AutoCloseable {
                 journalctl --no-pager -n 150 -u 'quorate*'
                 tail -v -n 30 /var/lib/quorate/state/replication/jobs/* || true
                 find /var/lib/quorate/run/qemu/*/log /var/log/quorate/tasks -type f -exec tail -v -n 30 {} +"""));
+        clones.stream().filter(Node::isOn).forEach(clone -> clone.attempt("journalctl --no-pager -n 80 -u quorate"));
         if (hasQnetdHost()) {
             qnetdHost().attempt("journalctl --no-pager -n 50 -u corosync-qnetd; corosync-qnetd-tool -lv");
         }

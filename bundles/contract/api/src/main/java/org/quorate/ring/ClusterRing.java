@@ -3,6 +3,7 @@ package org.quorate.ring;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** Provides read-only access to the state of this node's ring. */
@@ -29,6 +30,16 @@ public interface ClusterRing {
     /** Returns the nodes that are quarantined, possibly including this one. Never blocks. */
     default List<QuarantinedNode> quarantined() {
         return List.of();
+    }
+
+    /** Returns whether this machine may act as the node. It may not while it checks for a duplicate, or after it has given way to one. */
+    default boolean isAdmitted() {
+        return true;
+    }
+
+    /** Returns the other machine with this node's identity, if there is one. Never blocks. */
+    default Optional<DuplicateNode> duplicate() {
+        return Optional.empty();
     }
 
     /** Returns how the ring uses the transports of a bundle. Waits a few seconds at most for the ring's thread. */

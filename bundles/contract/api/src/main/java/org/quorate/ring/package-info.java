@@ -5,7 +5,7 @@
  * (Amir et al., TOCS 13:4, 1995) as corosync uses them.
  */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 @NullMarked
 package org.quorate.ring;
 

@@ -15,7 +15,7 @@ final class UnknownKeys {
     private static final Map<String, List<String>> KNOWN = Map.of(
             "totem", words("""
                     version cluster_name config_version transport ip_version link_mode block_unlisted_ips relay quarantine netmtu knet_mtu
-                    knet_pmtud_interval secauth crypto_cipher crypto_hash crypto_model keyfile key knet_compression_model
+                    clone_detection knet_pmtud_interval secauth crypto_cipher crypto_hash crypto_model keyfile key knet_compression_model
                     knet_compression_threshold knet_compression_level token token_coefficient token_retransmits_before_loss_const
                     token_retransmit token_warning hold join send_join consensus merge downcheck fail_recv_const seqno_unchanged_const
                     window_size max_messages miss_count_const heartbeat_failures_allowed max_network_delay threads ip_dscp

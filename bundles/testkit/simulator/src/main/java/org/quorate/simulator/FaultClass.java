@@ -82,7 +82,9 @@ public enum FaultClass {
     /** The network port of one node is limited to 0.1 to 5 Mbit/s. */
     LOW_BANDWIDTH,
     /** One node runs only for milliseconds at a time, and waits up to 4 s in between. */
-    CPU_STARVATION;
+    CPU_STARVATION,
+    /** A copy of a running node, with its ID and address, is switched on in the same network. */
+    CLONE;
 
     /** Returns whether the fault lets a minority write. */
     public boolean overridesQuorum() {

@@ -43,7 +43,9 @@ public enum Invariant {
     /** Locks. */
     I25("a released lock does not stay after it has returned with another copy"),
     /** Isolation of faults. */
-    PROGRESS("a healthy majority acknowledges writes within 5 token timeouts + 2 s, whatever the other nodes do");
+    PROGRESS("a healthy majority acknowledges writes within 5 token timeouts + 2 s, whatever the other nodes do"),
+    /** Clones. */
+    IDENTITY("a clone of a running node joins no ring, and the original never gives way to it");
 
     private final String text;
 

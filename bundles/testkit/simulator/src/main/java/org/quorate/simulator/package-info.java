@@ -7,7 +7,7 @@
  * included. A world is used by one thread; many worlds may run at once.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.simulator;
 

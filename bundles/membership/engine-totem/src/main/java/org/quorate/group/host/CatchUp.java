@@ -26,6 +26,7 @@ import org.quorate.config.catchup.Offer;
 import org.quorate.config.catchup.OfferListener;
 import org.quorate.config.catchup.Replies;
 import org.quorate.config.ring.RingExit;
+import org.quorate.group.identity.CloneGuard;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
@@ -61,6 +62,7 @@ public final class CatchUp implements QuorumListener {
     private final NodeHome home;
     private final NodeProcess process;
     private final FatalErrors errors;
+    private final CloneGuard clones;
     private final LocalFile file;
     private final OfferListener listener;
     private final Map<String, Received> received = new ConcurrentHashMap<>();
@@ -83,7 +85,9 @@ public final class CatchUp implements QuorumListener {
             @Reference ActiveConfiguration configuration,
             @Reference(target = "(" + NodeHome.ENGINE + "=totem)") NodeHome home,
             @Reference NodeProcess process,
-            @Reference FatalErrors errors) {
+            @Reference FatalErrors errors,
+            @Reference CloneGuard clones) {
+        this.clones = clones;
         this.configuration = configuration;
         this.home = home;
         this.process = process;
@@ -168,6 +172,10 @@ public final class CatchUp implements QuorumListener {
     }
 
     private void runRound() {
+        if (!clones.isAdmitted()) {
+            listener.listenOn(List.of());
+            return; // each packet of a clone would divert the original's traffic
+        }
         long current = round + 1;
         round = current;
         listen();

@@ -26,6 +26,7 @@ import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.group.host.Counters.Counter;
+import org.quorate.group.identity.CloneGuard.Verdict;
 import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.LinkStatus;
 import org.quorate.ring.RingPhase;
@@ -112,6 +113,7 @@ final class RingHost implements Executive.Host {
     private volatile LongConsumer whenOutdated = _ -> {};
     private boolean started;
     private boolean retryScheduled;
+    private Verdict verdict = Verdict.ADMITTED;
 
     RingHost(
             NodeSettings settings,
@@ -378,6 +380,9 @@ final class RingHost implements Executive.Host {
             return;
         }
         await(() -> {
+            if (verdict == Verdict.STOOD_DOWN) {
+                return;
+            }
             engines.attach(engine);
             openTransport();
             reform();
@@ -422,6 +427,18 @@ final class RingHost implements Executive.Host {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Follows the decision whether this machine may be the node. Without a call, it may. Returns at once. */
+    void follow(Verdict next) {
+        execute(() -> {
+            verdict = next;
+            if (next == Verdict.STOOD_DOWN) {
+                wire.close(); // first, because the members would take a leave for that of the other machine
+                engines.detachAll(() -> {}); // without a tally, not even 'pvecm expected' leads to quorum
+            }
+            openTransport();
+        });
     }
 
     /** Sets what follows when this node has left a ring with a higher {@code config_version}, which the action receives. */
@@ -596,7 +613,7 @@ final class RingHost implements Executive.Host {
 
     private void openTransport() {
         try {
-            if (!running || !wire.open()) {
+            if (!running || verdict != Verdict.ADMITTED || !wire.open()) {
                 return;
             }
         } catch (IOException _) {

@@ -32,6 +32,7 @@ import org.quorate.group.ProcessGroup;
 import org.quorate.group.ProcessGroups;
 import org.quorate.group.client.ClientGroups;
 import org.quorate.group.guard.OpenGroups;
+import org.quorate.group.identity.CloneGuard;
 import org.quorate.node.FatalErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.node.mode.PassiveMode;
@@ -39,6 +40,7 @@ import org.quorate.quorum.QuorumListener;
 import org.quorate.ring.AuthenticationFailures;
 import org.quorate.ring.ClusterReload;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.DuplicateNode;
 import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingControl;
 import org.quorate.ring.RingStatus;
@@ -73,6 +75,7 @@ public final class TotemGroups
     private final NodeHome home;
     private final RingIdJournal journal;
     private final RingHost host;
+    private final CloneGuard clones;
     private final Startup startup;
     private final ServiceRegistration<QuorumListener> tallies;
     private final int pid = (int) ProcessHandle.current().pid();
@@ -98,7 +101,9 @@ public final class TotemGroups
             @Reference(target = CHOSEN) NodeHome home,
             @Reference FatalErrors errors,
             @Reference RemovedNodes removed,
-            @Reference CatchUp catchUp) {
+            @Reference CatchUp catchUp,
+            @Reference CloneGuard clones) {
+        this.clones = clones;
         this.home = home;
         var members = configuration.members();
         try {
@@ -123,6 +128,7 @@ public final class TotemGroups
         host.quarantine().use(QuarantineRules.of(configuration.cluster(), members));
         tallies = context.registerService(QuorumListener.class, host.quarantine(), null);
         host.whenOutdated(catchUp::leftAsOutdated);
+        clones.reportTo(host::follow);
         host.start();
         startup = Startup.of(context, (delay, task) -> host.execute(() -> host.schedule(delay, task)));
         startup.afterwards(this::sayWhatIsMissing);
@@ -237,6 +243,7 @@ public final class TotemGroups
     @Deactivate
     void close(BundleContext context) throws IOException {
         tallies.unregister();
+        clones.reportTo(null);
         context.removeBundleListener(this);
         groups.all().forEach(process -> host.await(() -> process.expel("the ring is stopping")));
         host.stop();
@@ -379,6 +386,16 @@ public final class TotemGroups
     @Override
     public List<QuarantinedNode> quarantined() {
         return host.quarantine().nodes();
+    }
+
+    @Override
+    public boolean isAdmitted() {
+        return clones.isAdmitted();
+    }
+
+    @Override
+    public Optional<DuplicateNode> duplicate() {
+        return clones.duplicate();
     }
 
     @Override

@@ -19,7 +19,7 @@ final class ClusterReport {
     private static final String NODES = "nodes";
 
     /** The checks whose findings often cause others, and therefore come first within a severity, in this order. */
-    private static final List<String> CAUSES = List.of("quarantine", NODES, "quorum");
+    private static final List<String> CAUSES = List.of("duplicate", "quarantine", NODES, "quorum");
 
     /** The subcommands that the {@code pvecm} of Proxmox VE lacks. */
     private static final Pattern OWN_COMMAND =

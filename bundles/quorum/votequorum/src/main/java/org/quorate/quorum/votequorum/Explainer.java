@@ -25,6 +25,7 @@ import org.quorate.quorum.QuorumExplanation.Proof;
 import org.quorate.quorum.votequorum.CountMemory.Known;
 import org.quorate.quorum.votes.UnusableRulesException;
 import org.quorate.ring.ClusterRing;
+import org.quorate.ring.DuplicateNode;
 import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingPhase;
 import org.quorate.ring.RingStatus;
@@ -81,9 +82,17 @@ public final class Explainer implements QuorumExplainer {
         var members = configuration.members();
         var nodes = members.nodes();
         check(without, nodes);
+        var duplicate = Optional.ofNullable(ring).flatMap(ClusterRing::duplicate);
+        if (duplicate.filter(DuplicateNode::stoodDown).isPresent()) {
+            var plain = Reasoning.uncounted(false, duplicate.get().problem(), nodes, Optional.empty());
+            return reworded(plain, plain.reason(), List.of(duplicate.get().remedy()));
+        }
         return memory.known()
                 .map(known -> explain(known, members, without))
                 .map(explanation -> without.isEmpty() ? withQuarantines(explanation, members) : explanation)
+                .map(explanation -> duplicate
+                        .map(other -> withDuplicate(explanation, other))
+                        .orElse(explanation))
                 .orElseGet(() -> Reasoning.uncounted(
                         false, "no votes are counted yet; see bundle:list and the log", nodes, Optional.empty()));
     }
@@ -144,9 +153,19 @@ public final class Explainer implements QuorumExplainer {
                 .noneMatch(node -> node.nodeId() == members.local().nodeId())) {
             remedies.addAll(plain.remedies());
         }
+        return reworded(plain, reason.toString(), remedies);
+    }
+
+    private static QuorumExplanation withDuplicate(QuorumExplanation plain, DuplicateNode other) {
+        var remedies = new ArrayList<>(plain.remedies());
+        remedies.addFirst(other.remedy());
+        return reworded(plain, plain.reason() + "; " + other.problem(), remedies);
+    }
+
+    private static QuorumExplanation reworded(QuorumExplanation plain, String reason, List<String> remedies) {
         return new QuorumExplanation(
                 plain.quorate(),
-                reason.toString(),
+                reason,
                 plain.present(),
                 plain.required(),
                 plain.expected(),

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.replica.Mode;
 import org.quorate.simulator.FaultClass;
+import org.quorate.simulator.clone.Clones;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.Chance;
 import org.quorate.simulator.world.Happening;
@@ -33,6 +34,7 @@ public final class Nemesis {
     private final OperatorActions operator;
     private final SickNodes sickNodes;
     private final DiskImages images;
+    private final Clones clones;
     private boolean over;
 
     /** What ends a fault. */
@@ -60,6 +62,7 @@ public final class Nemesis {
         operator = new OperatorActions(this, world);
         sickNodes = new SickNodes(world);
         images = new DiskImages(world);
+        clones = new Clones(world);
     }
 
     /** Returns the images of the machines. */
@@ -130,6 +133,7 @@ public final class Nemesis {
                     count(fault);
                 }
             }
+            case CLONE -> clones.begin(any(chance), chance);
             case FORCED_QUORUM -> operator.forceQuorum(chance);
             case LOCAL_MODE -> operator.localMode(chance);
             case TWO_NODE_SPLIT -> {
@@ -311,6 +315,7 @@ public final class Nemesis {
         List.copyOf(active).forEach(undo -> undo.action.run());
         active.clear();
         sickNodes.end();
+        clones.end();
         processes.end();
         disks.end();
     }

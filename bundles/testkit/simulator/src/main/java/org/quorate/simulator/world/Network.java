@@ -55,6 +55,14 @@ public final class Network {
     private final boolean remembers;
     private Consumer<Frame> listener = _ -> {};
     private long sent;
+    private @Nullable SimulatedNode diverted;
+    private Diversion diversion = (_, _) -> false;
+
+    /** Another machine with the address of a node. */
+    public interface Diversion {
+        /** Returns whether a frame from the node with this index goes to that machine instead. */
+        boolean takes(int from, Frame frame);
+    }
 
     Network(World world) {
         this.world = world;
@@ -97,7 +105,23 @@ public final class Network {
         return a == b || link(a, b).cuts == 0 && link(b, a).cuts == 0;
     }
 
+    /** Offers the frames for a node to another machine first. */
+    public void divert(SimulatedNode node, Diversion other) {
+        diverted = node;
+        diversion = other;
+    }
+
+    /** Reverts {@link #divert}. */
+    public void endDiversion() {
+        diverted = null;
+    }
+
     // ---- sending
+
+    /** Sends a frame of another machine with the address of a node. */
+    public void impersonate(SimulatedNode node, SimulatedNode to, Frame frame) {
+        transmit(node.index(), to, new FrameReceived(frame));
+    }
 
     /** To all others. */
     public void broadcast(SimulatedNode from, Frame frame) {
@@ -131,6 +155,9 @@ public final class Network {
 
     private void transmit(int from, SimulatedNode to, FrameReceived event) {
         sent++;
+        if (to == diverted && diversion.takes(from, event.frame())) {
+            return;
+        }
         var link = links[from * size + to.index()];
         if (link.isSound()) {
             deliver(link, from, to, chance.oneIn(CODEC_ONE_IN) ? throughCodec(event) : event, false);

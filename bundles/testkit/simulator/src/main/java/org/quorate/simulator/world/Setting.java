@@ -158,7 +158,7 @@ public record Setting(
         var faults = EnumSet.noneOf(FaultClass.class);
         int oneIn = 2 + chance.below(6);
         var sicknesses = EnumSet.range(FaultClass.SLOW_DISK, FaultClass.CPU_STARVATION);
-        for (var fault : EnumSet.complementOf(sicknesses)) {
+        for (var fault : EnumSet.range(FaultClass.LOSS, FaultClass.TWO_NODE_SPLIT)) {
             if (!fault.overridesQuorum() && chance.oneIn(oneIn)) {
                 faults.add(fault);
             }
@@ -167,6 +167,9 @@ public record Setting(
             faults.addAll(OVERRIDES.get(chance.below(OVERRIDES.size())));
         }
         sicknesses.stream().filter(_ -> chance.oneIn(2 * oneIn)).forEach(faults::add);
+        if (new Chance(plan.seed(), 2000).oneIn(oneIn)) {
+            faults.add(FaultClass.CLONE);
+        }
         faults.retainAll(plan.faults());
         return faults;
     }

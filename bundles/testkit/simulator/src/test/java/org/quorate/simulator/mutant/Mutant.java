@@ -48,7 +48,8 @@ enum Mutant {
     CHECKSUMS_OF_STORES_ARE_NOT_COMPARED(Edit.answer("clusterfs.tree.TreeLoader", "load", "matchesChecksum", 1)),
     EVERY_CONFIGURATION_IS_NEWER(Edit.body(
             "config.ClusterConfig", "isNewerThan", code -> code.iconst_1().ireturn())),
-    SURVIVORS_ALL_COUNT_AS_COMPLETE(Edit.answer("totem.OldRing", "fillIn", "markIncomplete", 1));
+    SURVIVORS_ALL_COUNT_AS_COMPLETE(Edit.answer("totem.OldRing", "fillIn", "markIncomplete", 1)),
+    CLONES_MEET_NO_OBJECTION(Edit.body("totem.identity.Identity", "oppose", code -> code.return_()));
 
     private final List<Edit> edits;
 

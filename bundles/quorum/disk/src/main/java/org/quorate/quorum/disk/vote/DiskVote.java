@@ -12,6 +12,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.events.EventLog;
 import org.quorate.group.ProcessGroups;
+import org.quorate.ring.ClusterRing;
 import org.quorate.spi.quorum.DeviceVotes;
 import org.quorate.spi.quorum.Heuristics;
 
@@ -22,6 +23,7 @@ import org.quorate.spi.quorum.Heuristics;
 public final class DiskVote {
     private final DeviceVotes votes;
     private final ProcessGroups groups;
+    private final ClusterRing ring;
     private final Heuristics heuristics;
     private final DiskState state;
     private @Nullable DiskWorker worker;
@@ -37,10 +39,12 @@ public final class DiskVote {
     public DiskVote(
             @Reference DeviceVotes votes,
             @Reference ProcessGroups groups,
+            @Reference ClusterRing ring,
             @Reference Heuristics heuristics,
             @Reference DiskState state) {
         this.votes = votes;
         this.groups = groups;
+        this.ring = ring;
         this.heuristics = heuristics;
         this.state = state;
         state.onEvent(event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)));
@@ -53,7 +57,8 @@ public final class DiskVote {
         if (settings.isEmpty()) {
             close();
         } else if (worker == null) {
-            worker = new DiskWorker(settings.get(), DiskFinder.SYSTEM, votes, groups, heuristics, state);
+            worker = new DiskWorker(
+                    settings.get(), DiskFinder.SYSTEM, votes, groups, heuristics, state, ring::isAdmitted);
             worker.start();
         } else {
             worker.configure(settings.get());

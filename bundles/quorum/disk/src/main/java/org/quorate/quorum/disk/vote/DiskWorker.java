@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.group.ProcessGroups;
@@ -37,6 +38,10 @@ final class DiskWorker {
     private final DiskFinder finder;
     private final DeviceVotes votes;
     private final DiskState state;
+
+    /** False while this machine may be a clone, which would overwrite the original's slot. */
+    private final BooleanSupplier admitted;
+
     private final Announcements announcements;
     private final HeuristicsRunner heuristics;
     private final Semaphore wake = new Semaphore(0);
@@ -62,7 +67,9 @@ final class DiskWorker {
             DeviceVotes votes,
             ProcessGroups groups,
             Heuristics heuristics,
-            DiskState state) {
+            DiskState state,
+            BooleanSupplier admitted) {
+        this.admitted = admitted;
         this.wanted = settings;
         this.settings = settings;
         this.finder = finder;
@@ -112,7 +119,7 @@ final class DiskWorker {
                 var _ = wake.tryAcquire(settings.rules().intervalMillis(), TimeUnit.MILLISECONDS);
                 wake.drainPermits();
             }
-            if (device != null && isHeaderUnchanged(device)) {
+            if (device != null && admitted.getAsBoolean() && isHeaderUnchanged(device)) {
                 write(device, protocol.stopRecord());
             }
         } catch (InterruptedException _) {
@@ -169,7 +176,7 @@ final class DiskWorker {
     /** Reads before it writes, so that it never writes to a device that has been put to another use. */
     private void exchange(BlockDevice disk) throws IOException {
         read(disk);
-        if (stopped) {
+        if (stopped || !admitted.getAsBoolean()) {
             return;
         }
         for (var write : protocol.writes(System.nanoTime())) {

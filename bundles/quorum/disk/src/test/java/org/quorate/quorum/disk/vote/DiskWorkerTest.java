@@ -139,6 +139,17 @@ class DiskWorkerTest {
     }
 
     @Test
+    void aCloneDoesNotWrite() throws Exception {
+        var clone = new TestNode(disks, TestDisks.settings(1, 1000, "device: " + disk));
+        clone.admitted = false;
+        nodes.add(clone);
+        clone.worker.start();
+        clone.await(status -> status.lastAccess().isPresent());
+        clone.worker.stop();
+        assertThat(clone.writes).hasValue(0);
+    }
+
+    @Test
     void aLongLeaseDoesNotDelayTheVerification() throws Exception {
         var first = start(1, 600_000, "device: " + disk);
         TestNode.ring(1, first);

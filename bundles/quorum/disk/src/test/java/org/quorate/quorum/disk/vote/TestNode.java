@@ -39,6 +39,7 @@ final class TestNode implements DeviceVotes, Heuristics {
     final CompletableFuture<Boolean> hung = new CompletableFuture<>();
     volatile Result fitness = Result.PASS;
     volatile boolean registered;
+    volatile boolean admitted = true;
 
     private final int id;
     private volatile List<TestNode> members = List.of();
@@ -46,7 +47,8 @@ final class TestNode implements DeviceVotes, Heuristics {
 
     TestNode(TestDisks disks, DiskSettings settings) {
         id = settings.rules().self();
-        worker = new DiskWorker(settings, disks.finder(this::open), this, (_, joined) -> join(joined), this, state);
+        worker = new DiskWorker(
+                settings, disks.finder(this::open), this, (_, joined) -> join(joined), this, state, () -> admitted);
     }
 
     static RingId ring(long sequence, TestNode... nodes) {
