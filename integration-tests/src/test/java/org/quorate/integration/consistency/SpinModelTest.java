@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +23,14 @@ class SpinModelTest {
     private String verify(String model, String definition, String optimization) throws Exception {
         Requires.programs("spin", "gcc");
         return new Program(Path.of("sh"))
-                .run("-c", VERIFY, "sh", directory.toString(), "-D" + definition, MODELS.resolve(model + ".pml").toString(), optimization)
+                .run(
+                        "-c",
+                        VERIFY,
+                        "sh",
+                        directory.toString(),
+                        "-D" + definition,
+                        MODELS.resolve(model + ".pml").toString(),
+                        optimization)
                 .output();
     }
 

@@ -135,6 +135,34 @@ class WhichCopyWinsTest {
     }
 
     @Test
+    void aRescuedCopyLosesToTheLaterWorkOfTheNodesThatItHadFenced() throws Exception {
+        for (int node = 1; node <= 3; node++) {
+            configureAndStart(node, 3, "");
+        }
+        write(1, "1 2 3", "tree:put state first");
+        machines.kill(2);
+        machines.kill(3);
+        Await.match("Nodes: +1\n", () -> machines.pvecm(1, "status").output());
+        machines.done(1, "expected", "1");
+        write(1, "1", "tree:put state rescued", "tree:put of-n1 kept");
+        Await.match("n2.*n3", () -> machines.shell(1, "fence:ack n2; fence:ack n3; tree:ls ha/fenced"));
+        machines.kill(1);
+
+        machines.start(2);
+        machines.start(3);
+        write(2, "2 3", "tree:put state later");
+        Await.match("n1", () -> machines.shell(2, "fence:ack n1; tree:ls ha/fenced"));
+        machines.kill(2);
+        machines.kill(3);
+
+        machines.start(1);
+        machines.start(2);
+        Await.match("/state: ", () -> machines.shell(1, "tree:conflicts"));
+        assertThat(machines.shell(1, "tree:cat state")).startsWith("later");
+        assertThat(machines.shell(2, "tree:cat of-n1")).startsWith("kept");
+    }
+
+    @Test
     void aFencedNodeLosesAlthoughItWroteMore() throws Exception {
         var ann = "user:ann@pve:1:0::::::\n";
         var bob = "user:bob@pve:1:0::::::\n";
