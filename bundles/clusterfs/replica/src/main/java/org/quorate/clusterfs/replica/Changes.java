@@ -87,6 +87,8 @@ final class Changes {
                 boolean own = sender.equals(state.self);
                 var dialect = state.confirmation.hasAll(state.members) ? Dialect.QUORATE : Dialect.PMXCFS;
                 var applied = state.tree.apply(change, sender.nodeId(), frame.timeSeconds(), dialect);
+                assert state.isSynced() && state.synced.contains(sender)
+                        : "only synchronized members apply and send changes";
                 state.tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
                 effects.add(new ReplicaEffect.Made(own, frame.count(), applied));

@@ -68,6 +68,7 @@ final class ReplicaState {
 
     void raise(Tree raised, Effects effects) {
         if (raised != tree) {
+            assert raised.version() > tree.version() : "a version is only ever raised";
             effects.add(new ReplicaEffect.Raised(tree, raised));
             tree = raised;
         }

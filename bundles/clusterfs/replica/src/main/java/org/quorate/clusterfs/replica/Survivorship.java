@@ -134,11 +134,15 @@ final class Survivorship {
         if (current
                 && !votes.isIndispensable(members)
                 && Collections.disjoint(absent, votes.cast().keySet())) {
+            assert !inOffice || votes.device() != Device.OTHER : "a node is in office only while it reaches the device";
             next = next.withBehind(absent);
         }
         divergence.record(next, effects);
         assert Collections.disjoint(attendance().behind(), members) : "a member is never recorded as behind";
-        if (current && !inOffice && votes.device() != Device.OTHER) {
+        if (current
+                && !inOffice
+                && votes.device() != Device.OTHER
+                && !votes.configured().isEmpty()) {
             callRoll(effects);
         }
     }

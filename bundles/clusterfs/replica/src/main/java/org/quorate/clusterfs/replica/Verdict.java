@@ -65,6 +65,7 @@ record Verdict(
         var leader = election.leader();
         var best = Objects.requireNonNull(known.get(leader));
         long minimum = election.minimumVersion();
+        assert minimum >= best.version() : "no member lowers the version of the winning copy";
         var provenance = election.provenance(leader);
         if (minimum > best.version()) { // the copy then outranks versions whose changes it lacks
             provenance = provenance.forkedAt(best.version()).raised(best.version(), minimum);

@@ -25,7 +25,7 @@ final class HealthMonitor {
     private static final Duration STALLED = Duration.ofSeconds(5);
 
     /** The disk is reported as slow if so many of the last 32 polls have found a commit that had taken longer than this. */
-    private static final int MIN_SLOW_POLLS = 3;
+    private static final int MIN_SLOW_POLLS = 6;
 
     private static final Duration SLOW = Duration.ofSeconds(1);
 
@@ -74,7 +74,11 @@ final class HealthMonitor {
     }
 
     private void checkStore() {
-        slowPolls = slowPolls << 1 | (host.storeBusyFor().compareTo(SLOW) > 0 ? 1 : 0);
+        var busy = host.storeBusyFor();
+        // A stall is reported by itself, and says nothing about the commits that follow.
+        slowPolls = host.isStalled() || busy.compareTo(STALLED) > 0
+                ? 0
+                : slowPolls << 1 | (busy.compareTo(SLOW) > 0 ? 1 : 0);
         if (health.has(TreeProblem.STORE_FAILED)) {
             health.resolve(TreeProblem.STORE_STALLED, null);
         } else if (host.isStalled()) {
@@ -83,7 +87,7 @@ final class HealthMonitor {
                     "the database is too slow for the other nodes, which write without this one; check the disk, and whether another"
                             + " program has locked the database. The node rejoins when a write takes less than 1 s",
                     true);
-        } else if (host.storeBusyFor().compareTo(STALLED) > 0) {
+        } else if (busy.compareTo(STALLED) > 0) {
             health.report(
                     TreeProblem.STORE_STALLED,
                     "a write to the database has been waiting for more than " + STALLED.toSeconds()

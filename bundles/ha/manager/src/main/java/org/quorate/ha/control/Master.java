@@ -209,6 +209,7 @@ final class Master {
         if (heartbeats.isStalled(node) || heartbeats.isStarting(node)) {
             return; // still a member
         }
+        assert partition.quorate() && !node.equals(self) : "only a quorate node fences, and never itself";
         if (absences.isOver(
                 node, Presence.MISSING, untilNanos - host.earlyDetection().toNanos())) {
             fences.fence(node, partition.mayRebootOthers());

@@ -30,6 +30,11 @@ record StartGate(
     /** A member whose HA service is not running gets this long to start it and report. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
+    StartGate {
+        assert unaccounted.containsAll(unseen) : "an unseen node with a fence device is never accounted for";
+        assert hold.isEmpty() == unaccounted.isEmpty() : "every unaccounted node holds all starts";
+    }
+
     /**
      * Evaluates the gate.
      *

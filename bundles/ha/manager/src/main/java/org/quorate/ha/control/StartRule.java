@@ -108,6 +108,7 @@ final class StartRule {
                         .takeWhile(node -> !node.name().equals(self))
                         .count();
         for (var node : victims) {
+            assert !node.name().equals(self) : "a node is a member of its own partition";
             long waited = now - since.computeIfAbsent(node.name(), _ -> now) - turn;
             if (waited >= delayNanos + (Master.yields(partition) ? Master.LEAD_NANOS : 0)) {
                 fences.fence(node.name(), partition.mayRebootOthers());
