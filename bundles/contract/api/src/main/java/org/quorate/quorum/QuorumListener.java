@@ -21,4 +21,10 @@ public interface QuorumListener {
      * until their device has decided. Called like {@link #quorumChanged}, if this node counts the votes itself. Does nothing by default.
      */
     default void ringForming(RingId ring, List<Integer> members) {}
+
+    /**
+     * Reports that in the tally which follows, the quorum device is reachable and has not decided about the ring. The tally alone does not
+     * distinguish that from a rejection. Called like {@link #quorumChanged}, if this node counts the votes itself. Does nothing by default.
+     */
+    default void deviceUndecided() {}
 }

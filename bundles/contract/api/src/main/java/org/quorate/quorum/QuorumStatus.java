@@ -71,17 +71,11 @@ public record QuorumStatus(
      * @param seen the flags of each member that has the device, as {@code corosync-quorumtool} prints them: whether the
      *     device is alive ({@code A}, {@code NA}), whether it votes for the member ({@code V}, {@code NV}), and whether
      *     that vote alone makes the member quorate ({@code MW}, {@code NMW})
-     * @param undecided whether the device is reachable and has not yet decided about this ring
      */
-    public record Device(int votes, boolean cast, Map<Integer, String> seen, boolean undecided) {
+    public record Device(int votes, boolean cast, Map<Integer, String> seen) {
         /** Copies the map. */
         public Device {
             seen = Map.copyOf(seen);
-        }
-
-        /** Describes a device that has decided, or whose state is not known. */
-        public Device(int votes, boolean cast, Map<Integer, String> seen) {
-            this(votes, cast, seen, false);
         }
     }
 

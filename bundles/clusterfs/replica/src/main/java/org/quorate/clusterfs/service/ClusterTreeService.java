@@ -348,7 +348,7 @@ public final class ClusterTreeService implements ClusterTree {
         var device = status.device()
                 .map(known -> known.cast()
                         ? RingVotes.Device.FOR
-                        : known.undecided() ? RingVotes.Device.UNDECIDED : RingVotes.Device.OTHER)
+                        : quorumEvents.isDeviceUndecided() ? RingVotes.Device.UNDECIDED : RingVotes.Device.OTHER)
                 .orElse(RingVotes.Device.OTHER);
         int deviceVotes = status.device().map(QuorumStatus.Device::votes).orElse(0);
         setVotes(new RingVotes(

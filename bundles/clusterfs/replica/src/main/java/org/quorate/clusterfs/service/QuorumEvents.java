@@ -14,6 +14,9 @@ import org.quorate.quorum.QuorumStatus;
 public final class QuorumEvents implements QuorumListener {
     private volatile Consumer<QuorumStatus> tree = status -> {};
 
+    private boolean announced;
+    private volatile boolean deviceUndecided;
+
     /** Made by the component runtime. */
     @Activate
     public QuorumEvents() {}
@@ -26,8 +29,20 @@ public final class QuorumEvents implements QuorumListener {
         tree = status -> {};
     }
 
+    /** Returns whether the quorum device had not decided in the last tally. */
+    boolean isDeviceUndecided() {
+        return deviceUndecided;
+    }
+
+    @Override
+    public void deviceUndecided() {
+        announced = true;
+    }
+
     @Override
     public void quorumChanged(QuorumStatus status) {
+        deviceUndecided = announced;
+        announced = false;
         tree.accept(status);
     }
 }

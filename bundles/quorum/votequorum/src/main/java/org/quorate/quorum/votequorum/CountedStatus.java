@@ -33,10 +33,10 @@ final class CountedStatus {
                 count.members().entrySet().stream()
                         .map(member -> node(member.getKey(), member.getValue(), members))
                         .toList(),
-                device(count, members.localNodeId()));
+                device(count));
     }
 
-    private static Optional<QuorumStatus.Device> device(VoteCount count, int self) {
+    private static Optional<QuorumStatus.Device> device(VoteCount count) {
         if (count.devices().isEmpty()) {
             return Optional.empty();
         }
@@ -44,11 +44,7 @@ final class CountedStatus {
                 count.members().values().stream().mapToInt(Integer::intValue).sum();
         var seen = new HashMap<Integer, String>();
         count.devices().forEach((node, vote) -> seen.put(node, seen(vote)));
-        return Optional.of(new QuorumStatus.Device(
-                count.deviceVotes(),
-                count.totalVotes() > nodes,
-                seen,
-                count.devices().get(self) == DeviceVote.ASKED));
+        return Optional.of(new QuorumStatus.Device(count.deviceVotes(), count.totalVotes() > nodes, seen));
     }
 
     private static String seen(DeviceVote vote) {

@@ -91,6 +91,11 @@ final class QuorumListeners {
         subscriptions.forEach(subscription -> subscription.tell(next));
     }
 
+    /** Announces that the device has not decided in the next tally. Called on the same thread. */
+    void deviceUndecided() {
+        subscriptions.forEach(each -> each.call(each.listener::deviceUndecided, update));
+    }
+
     /** Announces a ring that has no tally yet. Called on the same thread. */
     void forming(RingId ring, List<Integer> members) {
         subscriptions.forEach(each -> each.call(() -> each.listener.ringForming(ring, members), update));

@@ -381,7 +381,7 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
         if (published != null) {
             var next = CountedStatus.of(published, shown.ring(), members);
             if (!next.equals(shown)) {
-                listeners.tell(next);
+                tell(published, next);
             }
         }
     }
@@ -389,6 +389,13 @@ public final class VotequorumEngine implements ServiceEngine, Quorum, DeviceVote
     private void publish(VoteCount count) {
         published = count;
         LOG.log(Level.INFO, () -> CountedStatus.line(count, ring));
-        listeners.tell(CountedStatus.of(count, ring, members));
+        tell(count, CountedStatus.of(count, ring, members));
+    }
+
+    private void tell(VoteCount count, QuorumStatus status) {
+        if (count.devices().get(status.localNodeId()) == DeviceVote.ASKED) {
+            listeners.deviceUndecided();
+        }
+        listeners.tell(status);
     }
 }
