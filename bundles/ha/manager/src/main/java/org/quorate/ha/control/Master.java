@@ -209,9 +209,10 @@ final class Master {
         if (heartbeats.isStalled(node) || heartbeats.isStarting(node)) {
             return; // still a member
         }
-        assert partition.quorate() && !node.equals(self) : "only a quorate node fences, and never itself";
+
         if (absences.isOver(
                 node, Presence.MISSING, untilNanos - host.earlyDetection().toNanos())) {
+            assert partition.quorate() && !node.equals(self) : "only a quorate node fences, and never itself";
             fences.fence(node, partition.mayRebootOthers());
         } else if (absences.isLost(node)) {
             fences.confirmPowerLoss(node);

@@ -205,9 +205,7 @@ final class RingWorld extends HaWorld {
     void switchPower(Machine victim, boolean wanted, Machine by) {
         if (!wanted) {
             // An operator who forces quorum orders the startup fencing of the other side, even if that is the majority.
-            if (by.process()
-                    .filter(process -> process.member.partition().isForced())
-                    .isEmpty()) {
+            if (!cluster.judge().isForcedMinority(node(by))) {
                 progress.losesServices(victim, by + " fences it");
             }
             victim.powerOff("fenced by " + by);

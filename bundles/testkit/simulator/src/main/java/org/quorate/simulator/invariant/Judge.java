@@ -293,6 +293,11 @@ public final class Judge {
         quorum.forced(node);
     }
 
+    /** Returns whether a node is in a minority whose quorum the operator has forced. */
+    public boolean isForcedMinority(SimulatedNode node) {
+        return 2 * node.members().size() <= world.nodes().size() && quorum.isForced(node.count());
+    }
+
     /** A node has a new vote tally, which need not be that of a new ring. */
     public void recounted(SimulatedNode node, VoteCount count) {
         if (!liars) {

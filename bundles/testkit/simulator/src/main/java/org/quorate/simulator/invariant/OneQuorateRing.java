@@ -50,7 +50,7 @@ final class OneQuorateRing {
         lastQuorate.remove(node.id());
     }
 
-    private boolean isForced(VoteCount count) {
+    boolean isForced(VoteCount count) {
         return world.nodes().stream()
                 .anyMatch(
                         node -> count.members().containsKey(node.id()) && forced.getOrDefault(node, -1) == node.life());
