@@ -32,6 +32,19 @@ public interface ClusterRing {
         return List.of();
     }
 
+    /** Returns the diagnosed faults that stall the ring now. Never blocks. */
+    default List<RingStall> stalls() {
+        return List.of();
+    }
+
+    /**
+     * Returns whether the client of a quorum device must not compete for its vote, because the nodes that have quarantined this one may
+     * need it. The result changes before the ring of the eviction is reported. Never blocks.
+     */
+    default boolean isBarredFromDevice() {
+        return false;
+    }
+
     /** Returns whether this machine may act as the node. It may not while it checks for a duplicate, or after it has given way to one. */
     default boolean isAdmitted() {
         return true;

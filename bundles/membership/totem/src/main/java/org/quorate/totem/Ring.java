@@ -2,6 +2,7 @@ package org.quorate.totem;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.quorate.totem.RingEffect.Arm;
 import org.quorate.totem.RingEffect.Broadcast;
 import org.quorate.totem.RingEffect.Disarm;
@@ -64,6 +65,7 @@ public final class Ring {
     private final List<RingEffect> effects = new ArrayList<>();
     private final PeriodicTimer periodic = new PeriodicTimer(effects);
 
+    private BooleanSupplier defersReceiveFailure = () -> false;
     private RingSettings settings;
     private Phase phase = Phase.OPERATIONAL;
     private long highestSequence;
@@ -139,6 +141,11 @@ public final class Ring {
     /** Enables or disables failure detection by heartbeats; the default is off. Call it before {@link RingEvent.Started} or {@link RingEvent.Reconfigured}. */
     public void useHeartbeats(boolean enabled) {
         detector.enable(enabled);
+    }
+
+    /** Keeps this node in an operational ring beyond {@code fail_recv_const} for as long as the condition holds. */
+    public void deferReceiveFailureWhile(BooleanSupplier condition) {
+        defersReceiveFailure = condition;
     }
 
     /** Suspends detection by heartbeats for one token timeout, and returns the frames that the host must broadcast. */
@@ -358,7 +365,7 @@ public final class Ring {
             gather("recovery stalled");
             return;
         }
-        if (path.failedToReceive(next)) {
+        if (path.failedToReceive(next) && !(operational && defersReceiveFailure.getAsBoolean())) {
             gatherState.failToReceive();
             gather("failed to receive: this node lacks a packet that others have");
             return;

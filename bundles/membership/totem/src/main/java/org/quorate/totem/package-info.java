@@ -7,7 +7,7 @@
  * difference. Used by one thread.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.totem;
 

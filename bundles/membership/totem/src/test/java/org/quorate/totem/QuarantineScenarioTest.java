@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.totem.frame.QuarantineFrame;
+import org.quorate.totem.quarantine.PacketLoss;
+import org.quorate.totem.quarantine.PacketLoss.Direction;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.quarantine.Quarantined.Cause;
 
@@ -19,6 +22,7 @@ import org.quorate.totem.quarantine.Quarantined.Cause;
 class QuarantineScenarioTest {
     private static final long MAX_STALL_MILLIS = 5000;
     private static final int STEP_MILLIS = 10;
+    private static final int ECHO_FLAGS_OFFSET = 25;
     private static final String PAYLOAD = "x".repeat(1000);
 
     /** Too long to count as a false exclusion, which would lengthen the heartbeat timeout. */
@@ -310,6 +314,40 @@ class QuarantineScenarioTest {
         cluster.node(2).start();
         longestStall(1, 20);
         assertMembers(1, 2);
+    }
+
+    @Test
+    void twoNodesWithoutADeviceNameTheDirectionOfTheLoss() {
+        cluster = cluster(2);
+        start();
+        dropLargePacketsTo(2);
+        longestStall(1, 5);
+        assertNoQuarantine();
+        assertThat(cluster.losses.get(1)).containsExactly(new PacketLoss(2, Direction.OUTBOUND));
+        assertThat(cluster.losses.get(2)).containsExactly(new PacketLoss(1, Direction.INBOUND));
+
+        cluster.lossRule = (_, _, _) -> false;
+        cluster.advanceMillis(5000);
+        assertThat(cluster.losses.values()).allMatch(List::isEmpty);
+    }
+
+    /** The echoes of release 0.3.0 have no flags. Such a node would compete for the device's vote after its eviction. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHalfEvictsOnlyAMemberThatKnowsSuchEvictions(boolean knows) {
+        cluster = cluster(2);
+        cluster.hasDevice = true;
+        start();
+        cluster.lossRule = (from, to, packet) -> {
+            var frame = QuarantineFrame.of(SimulatedRing.decoded(packet));
+            if (!knows && frame != null && frame.code() == QuarantineFrame.ECHO) {
+                packet[ECHO_FLAGS_OFFSET] = 0;
+            }
+            return packet.length > 200 && from == 2 && to == 1;
+        };
+        longestStall(2, 20);
+
+        assertThat(cluster.node(2).quarantined.keySet()).isEqualTo(knows ? Set.of(1) : Set.of());
     }
 
     @Test

@@ -29,6 +29,8 @@ import org.quorate.totem.frame.Join;
 import org.quorate.totem.frame.MalformedFrameException;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.RingId;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 import org.quorate.totem.quarantine.Quarantine;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Executive;
@@ -72,6 +74,12 @@ final class SimulatedRing {
 
     /** Whether nodes reserve ring numbers and quarantine sick members. Without it, they behave like release 0.2.0. */
     IntPredicate usesQuarantine = _ -> false;
+
+    /** Whether a quorum device votes for every ring with at least half of the nodes. */
+    boolean hasDevice;
+
+    /** By node: the losses that it reports. */
+    final Map<Integer, List<PacketLoss>> losses = new TreeMap<>();
 
     /** Packets that are lost for a reason of their own. */
     LossRule lossRule = (from, to, packet) -> false;
@@ -440,6 +448,16 @@ final class SimulatedRing {
         @Override
         public boolean hasQuorum(Collection<Integer> others) {
             return usesQuarantine.test(id) && 2 * others.size() > nodes.size();
+        }
+
+        @Override
+        public DeviceBacking deviceBacking(Collection<Integer> others) {
+            return hasDevice && 2 * others.size() >= nodes.size() ? DeviceBacking.VOTING : DeviceBacking.NONE;
+        }
+
+        @Override
+        public void stalledBy(List<PacketLoss> all) {
+            losses.put(id, all);
         }
 
         @Override

@@ -12,8 +12,9 @@ import org.quorate.config.ClusterMembers.ResolvedNode;
  *
  * @param expectedVotes including those of a quorum device
  */
-record QuarantineRules(boolean enabled, Map<Integer, ResolvedNode> nodes, long expectedVotes) {
-    static final QuarantineRules DISABLED = new QuarantineRules(false, Map.of(), 0);
+record QuarantineRules(
+        boolean enabled, int self, Map<Integer, ResolvedNode> nodes, int deviceVotes, long expectedVotes) {
+    static final QuarantineRules DISABLED = new QuarantineRules(false, 0, Map.of(), 0, 0);
 
     static QuarantineRules of(ClusterConfig cluster, ClusterMembers members) {
         var quorum = cluster.quorum();
@@ -24,17 +25,31 @@ record QuarantineRules(boolean enabled, Map<Integer, ResolvedNode> nodes, long e
         return new QuarantineRules(
                 !"no".equals(cluster.totem().options().get("quarantine"))
                         && !cluster.nodes().isEmpty(),
+                members.localNodeId(),
                 members.nodes().stream().collect(Collectors.toUnmodifiableMap(ResolvedNode::nodeId, node -> node)),
+                deviceVotes,
                 Math.max(nodeVotes + deviceVotes, quorum.expectedVotes().orElse(0)));
     }
 
     /** Returns whether the nodes hold a majority by themselves. A device or a tie breaker might decide against them. */
     boolean allowsRingOf(Collection<Integer> remaining) {
-        long votes = nodes.values().stream()
-                .filter(node -> remaining.contains(node.nodeId()))
+        return enabled && 2 * votesOf(remaining) > expectedVotes;
+    }
+
+    /** Returns whether the nodes hold at least half of the nodes' votes, and a majority together with the device. */
+    boolean allowsRingWithDevice(Collection<Integer> remaining) {
+        long votes = votesOf(remaining);
+        return enabled
+                && deviceVotes > 0
+                && 2 * votes >= votesOf(nodes.keySet())
+                && 2 * (votes + deviceVotes) > expectedVotes;
+    }
+
+    private long votesOf(Collection<Integer> ids) {
+        return nodes.values().stream()
+                .filter(node -> ids.contains(node.nodeId()))
                 .mapToLong(ResolvedNode::votes)
                 .sum();
-        return enabled && 2 * votes > expectedVotes;
     }
 
     String name(int nodeId) {

@@ -10,6 +10,9 @@ import org.quorate.quorum.QuorumListener;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingId;
+import org.quorate.ring.RingStall;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 import org.quorate.totem.quarantine.Quarantined;
 
 /** Answers the quarantine core's questions about quorum, and logs and publishes its decisions. Thread safe. */
@@ -17,7 +20,9 @@ final class QuarantineState implements QuorumListener {
     private static final System.Logger LOG = System.getLogger(QuarantineState.class.getName());
 
     private volatile QuarantineRules rules = QuarantineRules.DISABLED;
-    private volatile @Nullable RingId inquorateRing;
+    private volatile @Nullable QuorumStatus tally;
+    private volatile boolean barredFromDevice;
+    private volatile List<RingStall> stalls = List.of();
     private volatile List<QuarantinedNode> nodes = List.of();
 
     void use(QuarantineRules next) {
@@ -26,7 +31,7 @@ final class QuarantineState implements QuorumListener {
 
     @Override
     public void quorumChanged(QuorumStatus status) {
-        inquorateRing = status.quorate() ? null : status.ring();
+        tally = status;
     }
 
     /**
@@ -35,7 +40,60 @@ final class QuarantineState implements QuorumListener {
      * @param operational the operational ring, or null while one is being formed
      */
     boolean hasQuorum(Collection<Integer> remaining, @Nullable RingId operational) {
-        return rules.allowsRingOf(remaining) && (operational == null || !operational.equals(inquorateRing));
+        var status = tally;
+        return rules.allowsRingOf(remaining)
+                && (status == null || status.quorate() || !status.ring().equals(operational));
+    }
+
+    /** Returns whether the quorum device would make some members of the installed ring quorate. */
+    DeviceBacking deviceBacking(Collection<Integer> remaining, RingId installed) {
+        if (!rules.allowsRingWithDevice(remaining)) {
+            return DeviceBacking.NONE;
+        }
+        var status = tally;
+        if (status == null || !status.ring().equals(installed)) {
+            return DeviceBacking.UNCOUNTED;
+        }
+        int nodeVotes = status.nodes().stream()
+                .filter(node -> remaining.contains(node.nodeId()))
+                .mapToInt(QuorumStatus.Node::votes)
+                .sum();
+        return status.device()
+                        .filter(device ->
+                                device.cast() && status.quorate() && nodeVotes + device.votes() >= status.quorum())
+                        .isPresent()
+                ? DeviceBacking.VOTING
+                : DeviceBacking.MISSING;
+    }
+
+    boolean isBarredFromDevice() {
+        return barredFromDevice;
+    }
+
+    List<RingStall> stalls() {
+        return stalls;
+    }
+
+    /** Called on the ring thread. */
+    void stalledBy(List<PacketLoss> losses) {
+        var before = stalls;
+        stalls = losses.stream().map(this::describe).toList();
+        stalls.stream()
+                .filter(stall -> !before.contains(stall))
+                .forEach(stall -> LOG.log(Level.WARNING, "ring: {0}; {1}", stall.problem(), stall.remedy()));
+    }
+
+    private RingStall describe(PacketLoss loss) {
+        var own = rules.name(rules.self());
+        var other = rules.name(loss.member());
+        var path = switch (loss.direction()) {
+            case OUTBOUND -> "from " + own + " to " + other;
+            case INBOUND -> "from " + other + " to " + own;
+            case UNKNOWN -> "between " + own + " and " + other;
+        };
+        return new RingStall(
+                "the ring is stalled: large packets " + path + " are lost",
+                "check the MTU of the interfaces and switch ports of both nodes");
     }
 
     List<QuarantinedNode> nodes() {
@@ -44,6 +102,7 @@ final class QuarantineState implements QuorumListener {
 
     /** Called on the ring thread. */
     void changed(List<Quarantined> quarantined) {
+        barredFromDevice = quarantined.stream().anyMatch(what -> what.barsFromDevice(rules.self()));
         var before = nodes;
         nodes = quarantined.stream().map(this::describe).toList();
         for (var node : nodes) {

@@ -52,6 +52,8 @@ import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.Report;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 import org.quorate.totem.quarantine.Quarantine;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Cfg;
@@ -765,6 +767,16 @@ final class RingHost implements Executive.Host {
     @Override
     public boolean hasQuorum(Collection<Integer> nodes) {
         return quarantine.hasQuorum(nodes, phase == RingPhase.OPERATIONAL ? installed : null);
+    }
+
+    @Override
+    public DeviceBacking deviceBacking(Collection<Integer> nodes) {
+        return quarantine.deviceBacking(nodes, installed);
+    }
+
+    @Override
+    public void stalledBy(List<PacketLoss> losses) {
+        quarantine.stalledBy(losses);
     }
 
     @Override

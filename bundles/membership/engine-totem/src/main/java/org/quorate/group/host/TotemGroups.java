@@ -43,6 +43,7 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.DuplicateNode;
 import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingControl;
+import org.quorate.ring.RingStall;
 import org.quorate.ring.RingStatus;
 import org.quorate.ring.TransportUse;
 import org.quorate.spi.engine.ServiceEngine;
@@ -386,6 +387,16 @@ public final class TotemGroups
     @Override
     public List<QuarantinedNode> quarantined() {
         return host.quarantine().nodes();
+    }
+
+    @Override
+    public List<RingStall> stalls() {
+        return host.quarantine().stalls();
+    }
+
+    @Override
+    public boolean isBarredFromDevice() {
+        return host.quarantine().isBarredFromDevice();
     }
 
     @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -13,9 +15,14 @@ import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.ConfigurationException;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
+import org.quorate.ring.RingStall;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 
 class QuarantineStateTest {
     private static final List<Integer> WITHOUT_N3 = List.of(1, 2);
+
+    private static final String DEVICE = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: %s\n}\n}";
 
     private final QuarantineState state = new QuarantineState();
 
@@ -43,6 +50,44 @@ class QuarantineStateTest {
 
         assertThat(state.hasQuorum(WITHOUT_N3, ring)).isFalse();
         assertThat(state.hasQuorum(WITHOUT_N3, new RingId(1, 12))).isTrue();
+    }
+
+    @Test
+    void aHalfIsBackedWhileTheDeviceVotesForItsRing() throws ConfigurationException {
+        var ring = new RingId(1, 8);
+        configure("", "", 1, 1);
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.NONE);
+        configure("", DEVICE.formatted("ffsplit"), 1, 1);
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.UNCOUNTED);
+        state.quorumChanged(tally(ring, 1, true));
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.VOTING);
+        state.quorumChanged(tally(ring, 1, false));
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.MISSING);
+        state.quorumChanged(tally(ring, 0, true));
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.MISSING);
+        configure("quarantine: no", DEVICE.formatted("ffsplit"), 1, 1);
+        assertThat(state.deviceBacking(List.of(1), ring)).isEqualTo(DeviceBacking.NONE);
+    }
+
+    @Test
+    void aMinorityIsNotBackedEvenIfTheDeviceCouldMakeItQuorate() throws ConfigurationException {
+        configure("", DEVICE.formatted("lms"), 1, 1, 1);
+        assertThat(state.deviceBacking(List.of(1), RingId.NONE)).isEqualTo(DeviceBacking.NONE);
+    }
+
+    @Test
+    void aStallNamesTheDirection() throws ConfigurationException {
+        configure("", "", 1, 1);
+        state.stalledBy(List.of(new PacketLoss(2, PacketLoss.Direction.OUTBOUND)));
+        assertThat(state.stalls())
+                .extracting(RingStall::problem)
+                .containsExactly("the ring is stalled: large packets from n1 to n2 are lost");
+    }
+
+    private static QuorumStatus tally(RingId ring, int ownVotes, boolean cast) {
+        var nodes = List.of(new QuorumStatus.Node(1, ownVotes, "n1", ""), new QuorumStatus.Node(2, 1, "n2", ""));
+        var device = Optional.of(new QuorumStatus.Device(1, cast, Map.of()));
+        return new QuorumStatus("", 1, ring, true, 3, 3, ownVotes + (cast ? 2 : 1), 2, Set.of(), nodes, device);
     }
 
     @Test

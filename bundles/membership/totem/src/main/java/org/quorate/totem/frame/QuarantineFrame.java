@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param code {@link #PROBE}, {@link #ECHO}, or {@link #FIRST_NOTICE} plus the cause
  * @param bytes the length on the wire, at least {@link #MIN_BYTES}
  * @param number identifies a probe; in a notice, the sequence of the sender's ring
- * @param node in a notice, the quarantined node
+ * @param node in a notice, the quarantined node; in an echo, flags that are 0 before release 0.4.0
  * @param time in a notice, the length of the probation in seconds; in an echo, the sum of the sender's timer delays in milliseconds
  */
 public record QuarantineFrame(int sender, int code, int bytes, long number, int node, int time) {

@@ -1,7 +1,10 @@
 package org.quorate.totem.quarantine;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.quorate.totem.RingSettings;
+import org.quorate.totem.frame.FrameCodec;
 import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.QuarantineFrame;
 
@@ -15,6 +18,17 @@ final class Prober {
 
     /** The header of the packing in a multicast. */
     private static final int PACKING_BYTES = 8;
+
+    /** A flag in an echo: its sender follows the evictions of a half, and does not ask for the device's vote while it is evicted. */
+    private static final int KNOWS_HALVES = 1;
+
+    /** A flag in an echo: its sender has received a large probe from the other node within the duration of a series. */
+    private static final int RECEIVES_LARGE = 2;
+
+    private static final long SERIES_NANOS = TimeUnit.SECONDS.toNanos(ProbeSeries.TICKS) / Quarantine.TICKS_PER_SECOND;
+
+    /** When the last large probe of each node arrived. */
+    private final Map<Integer, Long> largeProbeNanos = new HashMap<>();
 
     private final int self;
     private final Surroundings surroundings;
@@ -65,8 +79,32 @@ final class Prober {
         surroundings.send(node, QuarantineFrame.probe(self, bytes, number).toFrame());
     }
 
-    void answer(QuarantineFrame probe) {
-        surroundings.send(probe.sender(), probe.echo(self, delayMillis()).toFrame());
+    void answer(QuarantineFrame probe, long now) {
+        int node = probe.sender();
+        if (isLarge(probe) && (largeProbeNanos.size() < FrameCodec.MAX_NODES || largeProbeNanos.containsKey(node))) {
+            largeProbeNanos.put(node, now);
+        }
+        int flags = KNOWS_HALVES | (receivesLargeFrom(node, now) ? RECEIVES_LARGE : 0);
+        var echo = new QuarantineFrame(self, QuarantineFrame.ECHO, probe.bytes(), probe.number(), flags, delayMillis());
+        surroundings.send(node, echo.toFrame());
+    }
+
+    /** Returns the direction in which large packets are lost, given the latest echo of a node that has returned no large probe. */
+    PacketLoss.Direction direction(QuarantineFrame echo, long now) {
+        boolean arriveThere = (echo.node() & RECEIVES_LARGE) != 0;
+        if (arriveThere == receivesLargeFrom(echo.sender(), now)) {
+            return PacketLoss.Direction.UNKNOWN;
+        }
+        return arriveThere ? PacketLoss.Direction.INBOUND : PacketLoss.Direction.OUTBOUND;
+    }
+
+    private boolean receivesLargeFrom(int node, long now) {
+        var received = largeProbeNanos.get(node);
+        return received != null && now - received < SERIES_NANOS;
+    }
+
+    static boolean knowsHalves(QuarantineFrame echo) {
+        return (echo.node() & KNOWS_HALVES) != 0;
     }
 
     static boolean isLarge(QuarantineFrame echo) {

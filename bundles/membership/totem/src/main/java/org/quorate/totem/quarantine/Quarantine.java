@@ -34,6 +34,9 @@ public final class Quarantine {
 
     private static final int SLOW_ROUNDS = 3;
 
+    /** A stall is left to the ring after so many diagnoses without a loss. The first may have begun before the fault. */
+    private static final int MAX_FRUITLESS_DIAGNOSES = 2;
+
     /** No member is evicted for this long after an eviction has cost the quorum. */
     private static final long RESTRAINT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -51,6 +54,7 @@ public final class Quarantine {
     private final Register register;
     private final Reservation reservation;
     private final ProgressWatch progress = new ProgressWatch();
+    private final HalfContest contest = new HalfContest();
 
     /** Whether each node understands probes. A Quorate node is assumed to, until its multicasts show otherwise. */
     private final Map<Integer, Boolean> supports = new TreeMap<>(Integer::compareUnsigned);
@@ -59,6 +63,8 @@ public final class Quarantine {
     private List<Integer> remainingAtEviction = List.of();
     private final Set<Integer> departed = new TreeSet<>();
     private @Nullable Diagnosis diagnosis;
+    private List<PacketLoss> reportedLosses = List.of();
+    private int fruitlessDiagnoses;
     private long turns;
     private long diagnosedNanos = Long.MIN_VALUE;
     private long restrainedUntilNanos = Long.MIN_VALUE;
@@ -104,6 +110,17 @@ public final class Quarantine {
         return blockedTicks >= WITHDRAW_TICKS;
     }
 
+    /**
+     * Returns whether this node must stay in a stalled ring, although it lacks a packet. If it formed a ring of its own, the quorum device
+     * would choose a half before the diagnosis has ended. Staying is safe, because it only delays a change of the membership.
+     */
+    public boolean awaitsDiagnosis() {
+        var members = surroundings.members();
+        return fruitlessDiagnoses < MAX_FRUITLESS_DIAGNOSES
+                && members.stream().allMatch(this::isSupported)
+                && register.backing(members) != DeviceBacking.NONE;
+    }
+
     // ---- frames
 
     /** Examines a received frame, and returns whether the ring may have it. */
@@ -140,7 +157,7 @@ public final class Quarantine {
                 if (!hasWithdrawn()) {
                     probedUntilNanos = now + ProbeSeries.TICKS * TICK_NANOS;
                     measureDelay(now); // after a pause, the waiting frames are read before the timers
-                    prober.answer(frame);
+                    prober.answer(frame, now);
                 }
             }
             case QuarantineFrame.ECHO -> {
@@ -207,6 +224,12 @@ public final class Quarantine {
 
     /** Records a new ring. */
     public void installed(List<Integer> members, long now) {
+        if (!installed.containsAll(members)) {
+            contest.merging(surroundings.hasQuorum(installed), surroundings.deviceBacking(installed));
+        }
+        report(reportedLosses.stream()
+                .filter(loss -> members.contains(loss.member()))
+                .toList());
         departed.addAll(installed);
         members.forEach(node -> register.record(node).joined());
         members.forEach(departed::remove);
@@ -230,12 +253,20 @@ public final class Quarantine {
             }
         }
         departed.clear();
+        contest.synchronised(now);
         turns = 0;
         keepTicking(now);
     }
 
     /** Records a token that the ring has accepted. */
     public void visited(Token token, long now) {
+        if (token.aru() == token.seq()) {
+            fruitlessDiagnoses = 0;
+            contest.progressed(now);
+            if (!reportedLosses.isEmpty()) {
+                report(List.of());
+            }
+        }
         switch (progress.visited(token, now)) {
             case NORMAL -> {}
             case SLOW -> diagnoseInTurn(SLOW_PAUSE_NANOS, SLOW_ROUNDS, now);
@@ -268,12 +299,19 @@ public final class Quarantine {
         boolean anyIsDispensable = others.stream()
                 .anyMatch(other -> mayEvict(
                         members.stream().filter(node -> !node.equals(other)).toList(), now));
-        if (anyIsDispensable && others.stream().allMatch(this::isSupported)) {
-            diagnosis = new Diagnosis(others, prober, rounds);
-            keepTicking(now);
+        boolean supported = !others.isEmpty() && others.stream().allMatch(this::isSupported);
+        if (supported && anyIsDispensable) {
+            diagnosis = Diagnosis.full(others, prober, rounds);
+        } else if (supported && rounds == STALLED_ROUNDS && mayBeQuorate(members)) {
+            diagnosis = Diagnosis.ofPacketSize(others, prober);
         } else {
             diagnosedNanos = now;
         }
+        keepTicking(now);
+    }
+
+    private boolean mayBeQuorate(List<Integer> nodes) {
+        return register.leavesQuorum(nodes) || register.backing(nodes) != DeviceBacking.NONE;
     }
 
     private void conclude(Diagnosis finished, long now) {
@@ -283,12 +321,46 @@ public final class Quarantine {
         var healthy = new ArrayList<>(finished.nodesWith(Result.HEALTHY));
         healthy.retainAll(surroundings.members());
         healthy.add(self);
+        var losses = finished.losses(now);
+        fruitlessDiagnoses = losses.isEmpty() || !finished.allKnowHalves() ? fruitlessDiagnoses + 1 : 0;
         if (mayEvict(healthy, now)) {
             finished.sickNodes().forEach((node, cause) -> impose(node, cause, now));
+        } else if (losses.isEmpty() || !finished.allKnowHalves() || !mayEvictAsHalf(healthy, now)) {
+            contest.reset(); // slowness has no direction, so a half never evicts for it
+        } else if (winsAsHalf(healthy, losses, now)) {
+            contest.reset();
+            losses.forEach(loss -> impose(loss.member(), Cause.LARGE_PACKETS, now));
+            assert register.backing(healthy) != DeviceBacking.NONE : "the remaining nodes can get the device's vote";
+        }
+        report(losses.stream()
+                .filter(loss -> surroundings.members().contains(loss.member()) && !register.excludes(loss.member()))
+                .toList());
+    }
+
+    /** A ring that stalls in its synchronization is never counted. It is of no use, so it is split without waiting for the device. */
+    private boolean mayEvictAsHalf(List<Integer> half, long now) {
+        var backing = register.backing(half);
+        return now >= restrainedUntilNanos
+                && (backing == DeviceBacking.VOTING || backing == DeviceBacking.UNCOUNTED)
+                && !register.anyMatch(what -> what.barsFromDevice(self));
+    }
+
+    private boolean winsAsHalf(List<Integer> half, List<PacketLoss> losses, long now) {
+        var members = surroundings.members();
+        var others = members.stream().filter(node -> !half.contains(node)).toList();
+        int lowest = members.stream().min(Integer::compareUnsigned).orElse(self);
+        return contest.isWon(losses, register.backing(others) != DeviceBacking.NONE, half.contains(lowest), now);
+    }
+
+    private void report(List<PacketLoss> losses) {
+        if (!losses.equals(reportedLosses)) {
+            reportedLosses = losses;
+            surroundings.stalledBy(losses);
         }
     }
 
     private void impose(int node, Cause cause, long now) {
+        assert node != self : "a node withdraws instead of evicting itself";
         register.impose(node, cause, now);
         remainingAtEviction = surroundings.members().stream()
                 .filter(member -> !register.excludes(member))
@@ -332,9 +404,13 @@ public final class Quarantine {
 
     private void releaseIfQuorumIsMissing(long now) {
         var members = surroundings.members();
-        if (!register.isEmpty()
-                && !register.leavesQuorum(members)
-                && register.release(what -> register.excludes(what.node()), now)
+        boolean missing = !register.isEmpty() && !register.leavesQuorum(members);
+        boolean needsDevice = missing && register.anyMatch(register::excludesForPacketSize);
+        boolean backed = contest.keepsQuarantines(needsDevice ? register.backing(members) : DeviceBacking.NONE);
+        if (missing
+                && register.release(
+                        what -> register.excludes(what.node()) && !(backed && register.excludesForPacketSize(what)),
+                        now)
                 && members.equals(remainingAtEviction)) {
             restrainedUntilNanos = now + RESTRAINT_NANOS;
         }

@@ -7,6 +7,14 @@ package org.quorate.totem.quarantine;
  * @param probationSeconds how long it must answer probes before it is readmitted; 0 if it has withdrawn
  */
 public record Quarantined(int node, Cause cause, int decidedBy, int probationSeconds) {
+    /**
+     * Returns whether this quarantine forbids a node to ask for the vote of a quorum device, because the deciding half may need that vote.
+     * A vote that is not requested cannot make a second partition quorate.
+     */
+    public boolean barsFromDevice(int self) {
+        return node == self && decidedBy != self && cause == Cause.LARGE_PACKETS;
+    }
+
     /** The reason for a quarantine. The ordinals are the codes on the wire. */
     public enum Cause {
         /** It answers small probes, but no large ones. */

@@ -66,6 +66,21 @@ final class Register {
                 nodes.stream().filter(node -> !excludes(node)).toList());
     }
 
+    /** Returns whether a quorum device would make the nodes quorate without the quarantined ones. */
+    DeviceBacking backing(List<Integer> nodes) {
+        return surroundings.deviceBacking(
+                nodes.stream().filter(node -> !excludes(node)).toList());
+    }
+
+    /** Returns whether a node is kept out because it loses large packets. Readmitting it would stall the ring. */
+    boolean excludesForPacketSize(Quarantined what) {
+        return excludes(what.node()) && what.cause() == Cause.LARGE_PACKETS;
+    }
+
+    boolean anyMatch(Predicate<Quarantined> selected) {
+        return entries.values().stream().anyMatch(entry -> selected.test(entry.what));
+    }
+
     /** Quarantines a node by the decision of this node. If another node has decided first, its decision stays. */
     void impose(int node, Cause cause, long now) {
         if (!excludes(node)) {
@@ -111,7 +126,7 @@ final class Register {
 
     void noticed(QuarantineFrame notice) {
         int cause = notice.code() - QuarantineFrame.FIRST_NOTICE;
-        if (cause < 0 || cause >= CAUSES.size() || !isBinding(notice)) {
+        if (cause < 0 || cause >= CAUSES.size() || !isBinding(notice, CAUSES.get(cause))) {
             return;
         }
         var what = new Quarantined(notice.node(), CAUSES.get(cause), notice.sender(), notice.time());
@@ -126,7 +141,7 @@ final class Register {
         put(new Entry(what, null));
     }
 
-    private boolean isBinding(QuarantineFrame notice) {
+    private boolean isBinding(QuarantineFrame notice, Cause cause) {
         int sender = notice.sender();
         int node = notice.node();
         var members = surroundings.members();
@@ -137,12 +152,20 @@ final class Register {
                 || (known == null ? entries.size() == FrameCodec.MAX_NODES : precedes(known.what, sender))) {
             return false;
         }
+        if (node == self
+                && !member
+                && surroundings.isOperational()
+                && surroundings.deviceBacking(members) == DeviceBacking.VOTING) {
+            return false; // the device has already chosen this half, which may be running services
+        }
         if (node == self || node == sender) {
             return current || !member || !surroundings.isOperational();
         }
+        var remaining = members.stream().filter(other -> other != node).toList();
         return member
                 && current
-                && leavesQuorum(members.stream().filter(other -> other != node).toList());
+                && (leavesQuorum(remaining)
+                        || cause == Cause.LARGE_PACKETS && backing(remaining) != DeviceBacking.NONE);
     }
 
     /** Of several nodes that decide at the same time, the lowest one conducts the probation. Any decision overrides a withdrawal. */

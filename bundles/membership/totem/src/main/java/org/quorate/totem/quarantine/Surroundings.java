@@ -18,6 +18,14 @@ public interface Surroundings {
     /** Returns whether a ring of these nodes would be quorate. */
     boolean hasQuorum(Collection<Integer> nodes);
 
+    /** Returns whether a quorum device would make these nodes quorate. */
+    default DeviceBacking deviceBacking(Collection<Integer> nodes) {
+        return DeviceBacking.NONE;
+    }
+
+    /** Reports, after a change, the losses of large packets that stall the ring and have not led to an eviction. */
+    default void stalledBy(List<PacketLoss> losses) {}
+
     /** Sends a frame to another node. */
     void send(int node, Frame frame);
 

@@ -24,6 +24,8 @@ import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
 import org.quorate.totem.pack.Assembler;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 import org.quorate.totem.quarantine.Quarantine;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.quarantine.Surroundings;
@@ -61,6 +63,14 @@ public final class Executive {
         default boolean hasQuorum(Collection<Integer> nodes) {
             return false;
         }
+
+        /** Returns whether a quorum device would make these nodes quorate. */
+        default DeviceBacking deviceBacking(Collection<Integer> nodes) {
+            return DeviceBacking.NONE;
+        }
+
+        /** Reports, after a change, the losses of large packets that stall the ring and have not led to an eviction. */
+        default void stalledBy(List<PacketLoss> losses) {}
 
         /** Reports all quarantined nodes after a change. */
         default void quarantined(List<Quarantined> nodes) {}
@@ -113,6 +123,7 @@ public final class Executive {
         this.timer = new SharedTimer(host::perform);
         this.relay = new Relay(settings, timer::performForRelay);
         this.quarantine = new Quarantine(settings, new QuarantineSurroundings());
+        ring.deferReceiveFailureWhile(quarantine::awaitsDiagnosis);
         this.host = host;
         this.standstillNanos = STANDSTILL_TOKENS * settings.tokenNanos();
         this.synchronisation = new Synchronisation(
@@ -413,6 +424,16 @@ public final class Executive {
         @Override
         public boolean hasQuorum(Collection<Integer> nodes) {
             return host.hasQuorum(nodes);
+        }
+
+        @Override
+        public DeviceBacking deviceBacking(Collection<Integer> nodes) {
+            return host.deviceBacking(nodes);
+        }
+
+        @Override
+        public void stalledBy(List<PacketLoss> losses) {
+            host.stalledBy(losses);
         }
 
         @Override

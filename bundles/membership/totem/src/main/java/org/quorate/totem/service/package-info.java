@@ -8,7 +8,7 @@
  * or clocks; used by one thread.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.totem.service;
 

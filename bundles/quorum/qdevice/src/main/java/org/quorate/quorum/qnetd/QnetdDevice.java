@@ -20,6 +20,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.node.NodeHome;
 import org.quorate.quorum.QuorumStatus;
+import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingId;
 import org.quorate.spi.quorum.DeviceVotes;
 import org.quorate.spi.quorum.DeviceVotes.Opinion;
@@ -40,6 +41,11 @@ public final class QnetdDevice {
 
     /** Exceeds the other nodes' pause by the time for a TLS handshake, or for a repeated SYN. */
     private static final int HEAD_START_MILLIS = MAX_PAUSE_MILLIS + 2500;
+
+    /** How often a node that is barred from the device checks whether that has ended. */
+    private static final int BARRED_POLL_MILLIS = 250;
+
+    private static final String BARRED = "this node is quarantined, so it leaves the vote to the other nodes";
 
     /** Questions in a heartbeat. */
     static final int BEATS = 4;
@@ -73,6 +79,12 @@ public final class QnetdDevice {
             policy = ReferencePolicy.DYNAMIC,
             policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable ClusterTree tree;
+
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable ClusterRing clusterRing;
 
     private volatile Optional<QnetdSettings> wanted = Optional.empty();
 
@@ -151,6 +163,11 @@ public final class QnetdDevice {
         return status != null && !status.ring().equals(RingId.NONE);
     }
 
+    private boolean isBarred() {
+        var ring = clusterRing;
+        return ring != null && ring.isBarredFromDevice();
+    }
+
     private void counted(QuorumStatus next) {
         status = next;
         report.counted(next);
@@ -181,6 +198,10 @@ public final class QnetdDevice {
 
     /** Runs one connection to its end, and returns the pause before the next in milliseconds. */
     private int ask(QnetdSettings server) throws InterruptedException {
+        if (isBarred()) {
+            tell(server, BARRED);
+            return BARRED_POLL_MILLIS;
+        }
         try (var connection = Connection.open(server, certificates)) {
             if (order.mustWait(status != null && status.quorate()) && server.keepActive()) {
                 tell(server, "this node waits until the partition that had the vote has reconnected");
@@ -288,6 +309,10 @@ public final class QnetdDevice {
                     throw new IOException(why);
                 }
             };
+            if (isBarred()) {
+                // The new ring must not be reported: the server could prefer it, and reject the healthy nodes.
+                effects = List.of(new Effect.End(BARRED, true));
+            }
         }
     }
 

@@ -28,6 +28,7 @@ import org.quorate.ring.ClusterRing;
 import org.quorate.ring.DuplicateNode;
 import org.quorate.ring.QuarantinedNode;
 import org.quorate.ring.RingPhase;
+import org.quorate.ring.RingStall;
 import org.quorate.ring.RingStatus;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.spi.quorum.ImpairedVoters;
@@ -139,12 +140,16 @@ public final class Explainer implements QuorumExplainer {
         }
     }
 
-    /** Names the quarantined nodes. Their own remedy is a repair: a majority runs elsewhere, so they must not force quorum. */
+    /** Names the stalls and the quarantined nodes. The remedy of those nodes is a repair: a quorum runs elsewhere, so they must not force one. */
     private QuorumExplanation withQuarantines(QuorumExplanation plain, ClusterMembers members) {
         var service = ring;
         var quarantined = service == null ? List.<QuarantinedNode>of() : service.quarantined();
         var reason = new StringBuilder(plain.reason());
         var remedies = new ArrayList<String>();
+        for (var stall : service == null ? List.<RingStall>of() : service.stalls()) {
+            reason.append("; ").append(stall.problem());
+            remedies.add(stall.remedy());
+        }
         for (var node : quarantined) {
             reason.append("; ").append(node.problem());
             remedies.add("repair " + node.name() + ": " + node.remedy());

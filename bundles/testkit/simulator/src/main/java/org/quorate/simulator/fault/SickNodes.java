@@ -116,6 +116,7 @@ public final class SickNodes {
 
     /** Returns whether a node is sick in a way that two nodes can attribute to one of them, without a third one to compare with. */
     public boolean isAtFault(SimulatedNode node) {
-        return node == sick && (kind == FaultClass.SLOW_DISK || kind == FaultClass.FROZEN_DISK);
+        return node == sick
+                && (kind == FaultClass.SLOW_DISK || kind == FaultClass.FROZEN_DISK || kind == FaultClass.PACKET_SIZE);
     }
 }

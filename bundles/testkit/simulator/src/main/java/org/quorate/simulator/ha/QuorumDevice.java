@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.quorum.votes.DeviceVote;
 import org.quorate.simulator.node.SimulatedNode;
 import org.quorate.simulator.world.Chance;
@@ -23,6 +24,9 @@ final class QuorumDevice {
     private static final long DEAD_PEER_MILLIS = 12_000;
     private static final long MAX_RECONNECT_MILLIS = 4500;
 
+    /** After a loss of the server, an inquorate client without the vote lets the others reconnect first. */
+    private static final long HEAD_START_MILLIS = 7000;
+
     /** One report of a ring in {@link #SLOW_ONE_IN} waits up to this long, as for heuristics. */
     private static final long SLOW_REPORT_MILLIS = 8000;
 
@@ -38,7 +42,7 @@ final class QuorumDevice {
     /** The machine whose heuristics alone pass, if there is one. */
     private Optional<Machine> favoured = Optional.empty();
 
-    /** The partition that has the vote, and the one that should have it. They differ only without {@link #keepsActive}. */
+    /** The partition that has the vote, and the one that should have it. They differ without {@link #keepsActive}, or if an evicted node has won. */
     private List<Integer> active = List.of();
 
     private List<Integer> entitled = List.of();
@@ -60,6 +64,11 @@ final class QuorumDevice {
         List<Integer> members = List.of();
         RingId pending = RingId.NONE;
         long reportsAt;
+
+        /** What the client's process remembers across connections. */
+        boolean hadVote;
+
+        boolean lostServer;
 
         /** What the server has decided about the reported ring. */
         DeviceVote vote = DeviceVote.ASKED;
@@ -92,6 +101,7 @@ final class QuorumDevice {
     /** Restarts the server, which forgets the active partition. */
     void restart() {
         for (var client : clients) {
+            client.lostServer = true;
             disconnect(client);
         }
         active = List.of();
@@ -134,6 +144,7 @@ final class QuorumDevice {
         for (var client : connected) {
             if (isHeard(client) && client.node.ring().equals(client.reported)) {
                 client.node.deviceVotes(client.vote);
+                client.hadVote = client.vote == DeviceVote.ASKED ? client.hadVote : client.vote == DeviceVote.FOR;
             } else {
                 busyAt = world.now();
             }
@@ -148,10 +159,16 @@ final class QuorumDevice {
         return client.connected && reaches(client) && client.node.isAlive() && client.node.life() == client.life;
     }
 
+    private static boolean isBarred(Client client) {
+        return client.node.quarantined().stream().anyMatch(what -> what.barsFromDevice(client.node.id()));
+    }
+
     private void follow(Client client) {
         long silence = world.now() - client.heardAt;
         if (!client.connected) {
             connect(client);
+        } else if (isHeard(client) && isBarred(client)) {
+            disconnect(client); // before it reports its new ring
         } else if (isHeard(client) && silence <= LEASE_MILLIS) {
             client.heardAt = world.now();
             report(client);
@@ -164,9 +181,22 @@ final class QuorumDevice {
 
     private void connect(Client client) {
         client.node.deviceVotes(DeviceVote.SILENT);
-        if (client.node.isAlive() && reaches(client) && world.now() >= client.connectsAt) {
-            client.connected = true;
+        if (client.life != client.node.life()) {
             client.life = client.node.life();
+            client.hadVote = false;
+            client.lostServer = false;
+        }
+        if (!client.node.isAlive() || isBarred(client) || world.now() < client.connectsAt) {
+            return;
+        }
+        if (!reaches(client)) {
+            client.lostServer = true;
+        } else if (client.lostServer && keepsActive && !client.hadVote && !client.node.isQuorate()) {
+            client.lostServer = false;
+            client.connectsAt = world.now() + HEAD_START_MILLIS;
+        } else {
+            client.lostServer = false;
+            client.connected = true;
             client.boot = client.machine.boot();
             client.heardAt = world.now();
             client.reported = RingId.NONE;
@@ -202,7 +232,7 @@ final class QuorumDevice {
     }
 
     private void decide(List<Client> connected) {
-        var winner = choose(connected, keepsActive ? active : List.of());
+        var winner = choose(connected, keepsActive ? active : List.of(), _ -> false);
         boolean allRejected = true;
         for (var client : connected) {
             if (!client.members.isEmpty() && !client.members.equals(winner) && client.vote != DeviceVote.AGAINST) {
@@ -216,12 +246,19 @@ final class QuorumDevice {
                     .filter(client -> client.members.equals(winner))
                     .forEach(client -> client.vote = DeviceVote.FOR);
             active = winner;
-            entitled = choose(connected, entitled);
+            entitled = choose(connected, entitled, this::isRightlyEvicted);
         }
     }
 
-    /** Returns the members of the best partition; empty if none has half of the nodes. */
-    private List<Integer> choose(List<Client> connected, List<Integer> incumbent) {
+    private boolean isRightlyEvicted(int id) {
+        return world.cluster.nemesis().sickNodes().isAtFault(clients.get(id - 1).node)
+                && clients.stream()
+                        .flatMap(client -> client.node.quarantined().stream())
+                        .anyMatch(what -> what.node() == id && what.decidedBy() != id);
+    }
+
+    /** Returns the members of the best partition; empty if none has half of the nodes. An unfit node loses a tie. */
+    private List<Integer> choose(List<Client> connected, List<Integer> incumbent, Predicate<Integer> unfit) {
         Comparator<List<Integer>> rank = Comparator.<List<Integer>>comparingInt(List::size)
                 .thenComparing(members -> favoured.filter(
                                 machine -> members.contains(machine.id) && clients.get(machine.id - 1).connected)
@@ -230,6 +267,7 @@ final class QuorumDevice {
                         .filter(id -> clients.get(id - 1).connected)
                         .count())
                 .thenComparing(members -> incumbent.containsAll(members))
+                .thenComparing(members -> members.stream().noneMatch(unfit))
                 .thenComparing(members -> members.contains(1));
         return connected.stream()
                 .map(client -> client.members)

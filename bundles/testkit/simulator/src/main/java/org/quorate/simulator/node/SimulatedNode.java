@@ -27,6 +27,8 @@ import org.quorate.totem.frame.Multicast;
 import org.quorate.totem.frame.Relayed;
 import org.quorate.totem.frame.RingId;
 import org.quorate.totem.frame.Token;
+import org.quorate.totem.quarantine.DeviceBacking;
+import org.quorate.totem.quarantine.PacketLoss;
 import org.quorate.totem.quarantine.Quarantined;
 import org.quorate.totem.service.Cfg;
 import org.quorate.totem.service.Changeover;
@@ -488,6 +490,16 @@ public final class SimulatedNode implements Executive.Host {
     @Override
     public boolean hasQuorum(Collection<Integer> nodes) {
         return votes.isMajority(nodes) && (!operational || !executive.isSynchronised() || isQuorate());
+    }
+
+    @Override
+    public DeviceBacking deviceBacking(Collection<Integer> nodes) {
+        return votes.deviceBacking(nodes);
+    }
+
+    @Override
+    public void stalledBy(List<PacketLoss> losses) {
+        world.note(() -> this + " knows the losses " + losses);
     }
 
     @Override

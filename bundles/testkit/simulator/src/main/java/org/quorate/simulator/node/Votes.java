@@ -17,6 +17,7 @@ import org.quorate.quorum.wire.MalformedMessageException;
 import org.quorate.quorum.wire.VoteCodec;
 import org.quorate.simulator.Invariant;
 import org.quorate.totem.frame.RingId;
+import org.quorate.totem.quarantine.DeviceBacking;
 import org.quorate.totem.service.Message;
 import org.quorate.totem.service.Service;
 
@@ -29,6 +30,7 @@ final class Votes implements Service {
     private final VoteQuorum core;
     private final Map<Integer, Integer> configured;
     private long ring;
+    private long countedRing = -1;
     private @Nullable VoteCount counted;
     private RingVotes forTree = RingVotes.NONE;
 
@@ -72,6 +74,26 @@ final class Votes implements Service {
         return margin > 0;
     }
 
+    /** Returns whether the device would make the nodes quorate, as {@code QuarantineState} does. */
+    DeviceBacking deviceBacking(Collection<Integer> nodes) {
+        if (rules.deviceVotes() == 0 || 2 * sum(configured, nodes) < sum(configured, configured.keySet())) {
+            return DeviceBacking.NONE;
+        }
+        if (countedRing != ring) {
+            return DeviceBacking.UNCOUNTED;
+        }
+        var count = core.count();
+        return count.quorate()
+                        && count.devices().get(node.id()) == DeviceVote.FOR
+                        && sum(count.members(), nodes) + count.deviceVotes() >= count.quorum()
+                ? DeviceBacking.VOTING
+                : DeviceBacking.MISSING;
+    }
+
+    private static int sum(Map<Integer, Integer> votes, Collection<Integer> nodes) {
+        return nodes.stream().mapToInt(id -> votes.getOrDefault(id, 0)).sum();
+    }
+
     /** The node votes from now on. */
     void begin() {
         on(new VoteEvent.RulesChanged(rules));
@@ -104,6 +126,7 @@ final class Votes implements Service {
 
     @Override
     public void syncActivate() {
+        countedRing = ring;
         on(new VoteEvent.SyncActivated());
         node.world().judge().counted(node, core.count());
     }

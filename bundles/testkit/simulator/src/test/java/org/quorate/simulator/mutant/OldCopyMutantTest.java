@@ -92,6 +92,26 @@ class OldCopyMutantTest {
                         "keeps waiting for a sick node",
                         1),
                 argumentSet(
+                        "a half does not evict a member that loses large packets",
+                        Edit.body(
+                                "totem.quarantine.HalfContest",
+                                "isWon",
+                                code -> code.iconst_0().ireturn()),
+                        "QDEVICE_WATCHDOG",
+                        "PACKET_SIZE",
+                        "PROGRESS",
+                        1),
+                argumentSet(
+                        "an evicted half asks for the device's vote",
+                        Edit.body(
+                                "totem.quarantine.Quarantined",
+                                "barsFromDevice",
+                                code -> code.iconst_0().ireturn()),
+                        "QDEVICE_WATCHDOG",
+                        "PACKET_SIZE",
+                        "PROGRESS",
+                        1),
+                argumentSet(
                         "a replica that has missed changes waits when quorum returns",
                         Edit.answer("clusterfs.replica.Synchronization", "timedOut", "rejoin", 0),
                         "QDEVICE",

@@ -25,6 +25,8 @@ public record Decision(Ring ring, OptionalLong leaseNanos, Reason reason, Set<In
         UNVERIFIED,
         /** The partition would not be quorate with the vote. */
         TOO_SMALL,
+        /** The node is quarantined, and leaves the vote to the other nodes. */
+        BARRED,
         /** A node has not yet reported its new membership or its heuristics, and has not timed out. */
         UNSETTLED,
         /** The named nodes may still hold a lease. */

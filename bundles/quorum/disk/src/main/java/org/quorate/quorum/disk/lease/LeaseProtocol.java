@@ -53,6 +53,8 @@ public final class LeaseProtocol {
     private long ringSince;
     private Fitness fitness = Fitness.PENDING;
 
+    private boolean barred;
+
     private boolean readable;
     private @Nullable Round issued;
     private @Nullable Round unconfirmed;
@@ -91,6 +93,11 @@ public final class LeaseProtocol {
         }
     }
 
+    /** Reports whether the node must not compete. It then only observes, which can end a lease but never grant one. */
+    public void barred(boolean isBarred) {
+        barred = isBarred;
+    }
+
     /** Reports the heuristics that ran for a ring. */
     public void heuristics(Ring about, Fitness result) {
         if (about.equals(ring)) {
@@ -122,7 +129,11 @@ public final class LeaseProtocol {
             verification.ownWriteIsMissing();
         }
         var reason = verdict(finished).reason();
-        if (!intact || reason.isLost() || reason == Reason.DIFFERENT_DISK || reason == Reason.TOO_SMALL) {
+        if (!intact
+                || reason.isLost()
+                || reason == Reason.DIFFERENT_DISK
+                || reason == Reason.TOO_SMALL
+                || reason == Reason.BARRED) {
             lease = OptionalLong.empty();
             heldUntil = OptionalLong.empty();
         } else if (round != null
@@ -205,6 +216,9 @@ public final class LeaseProtocol {
         }
         if (members.keySet().containsAll(rules.voters().keySet())) {
             return Optional.of(new Verdict(Reason.COMPLETE));
+        }
+        if (barred) {
+            return Optional.of(new Verdict(Reason.BARRED));
         }
         return 2L * (votes() + 1) > rules.allVotes() + 1
                 ? Optional.empty()

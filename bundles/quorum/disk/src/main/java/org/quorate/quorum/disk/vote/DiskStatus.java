@@ -94,6 +94,7 @@ record DiskStatus(
             case UNVERIFIED ->
                 "since it started, this node has not seen a majority use the disk, which could be a copy";
             case TOO_SMALL -> "this partition would not be quorate with its vote";
+            case BARRED -> "this node is quarantined, so it leaves the vote to the other nodes";
             case UNSETTLED -> "waiting for the nodes to report their partitions and heuristics, or to time out";
             case LEASED -> "waiting for the lease of " + (nodes.isEmpty() ? "a removed node" : nodes) + " to expire";
             case LOST_BY_HEURISTICS ->

@@ -58,7 +58,14 @@ public final class DiskVote {
             close();
         } else if (worker == null) {
             worker = new DiskWorker(
-                    settings.get(), DiskFinder.SYSTEM, votes, groups, heuristics, state, ring::isAdmitted);
+                    settings.get(),
+                    DiskFinder.SYSTEM,
+                    votes,
+                    groups,
+                    heuristics,
+                    state,
+                    ring::isAdmitted,
+                    ring::isBarredFromDevice);
             worker.start();
         } else {
             worker.configure(settings.get());

@@ -42,6 +42,9 @@ final class DiskWorker {
     /** False while this machine may be a clone, which would overwrite the original's slot. */
     private final BooleanSupplier admitted;
 
+    /** True while this node is quarantined by nodes that may need the vote. */
+    private final BooleanSupplier barred;
+
     private final Announcements announcements;
     private final HeuristicsRunner heuristics;
     private final Semaphore wake = new Semaphore(0);
@@ -68,8 +71,10 @@ final class DiskWorker {
             ProcessGroups groups,
             Heuristics heuristics,
             DiskState state,
-            BooleanSupplier admitted) {
+            BooleanSupplier admitted,
+            BooleanSupplier barred) {
         this.admitted = admitted;
+        this.barred = barred;
         this.wanted = settings;
         this.settings = settings;
         this.finder = finder;
@@ -240,6 +245,7 @@ final class DiskWorker {
                     tally.nodes().stream()
                             .collect(Collectors.toMap(QuorumStatus.Node::nodeId, QuorumStatus.Node::votes)),
                     System.nanoTime());
+            protocol.barred(barred.getAsBoolean()); // after the tally was read, because the bar precedes the new ring
             fitness = stopped ? Optional.empty() : heuristics.poll(tally.ring());
             fitness.ifPresent(result -> protocol.heuristics(
                     ring, result.outcome() == Heuristics.Outcome.FAIL ? Fitness.FAIL : Fitness.PASS));

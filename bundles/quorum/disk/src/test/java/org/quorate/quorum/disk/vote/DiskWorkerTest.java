@@ -81,6 +81,24 @@ class DiskWorkerTest {
     }
 
     @Test
+    void aQuarantinedNodeCompetesOnlyAfterItsQuarantine() throws Exception {
+        var first = start(1, 1000, "device: " + disk);
+        var second = start(2, 1000, "device: " + disk);
+        connect(first, second);
+        first.barred = true;
+        TestNode.ring(2, first);
+        TestNode.ring(2, second);
+        second.await(status -> status.votes() && status.decision().reason() == Reason.WON);
+        assertThat(first.await(status -> status.decision().reason() == Reason.BARRED)
+                        .votes())
+                .isFalse();
+
+        second.worker.stop();
+        first.barred = false;
+        first.await(status -> status.votes() && status.decision().reason() == Reason.WON);
+    }
+
+    @Test
     void nodesWithCopiesOfTheDiskGetNoVote() throws Exception {
         TestNode.ring(1, start(1, 1000, "device: " + disk), start(2, 1000, "device: " + disks.attach("sdb", HEADER)));
         for (var node : nodes) {

@@ -40,6 +40,7 @@ final class TestNode implements DeviceVotes, Heuristics {
     volatile Result fitness = Result.PASS;
     volatile boolean registered;
     volatile boolean admitted = true;
+    volatile boolean barred;
 
     private final int id;
     private volatile List<TestNode> members = List.of();
@@ -48,7 +49,14 @@ final class TestNode implements DeviceVotes, Heuristics {
     TestNode(TestDisks disks, DiskSettings settings) {
         id = settings.rules().self();
         worker = new DiskWorker(
-                settings, disks.finder(this::open), this, (_, joined) -> join(joined), this, state, () -> admitted);
+                settings,
+                disks.finder(this::open),
+                this,
+                (_, joined) -> join(joined),
+                this,
+                state,
+                () -> admitted,
+                () -> barred);
     }
 
     static RingId ring(long sequence, TestNode... nodes) {
