@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests two nodes with a QDevice. Add a case here, or implement an interface with the cases of a subject. */
 @Tag("system")
 @Tag("safety")
-class TwoNodeSiteTest extends OnTwoNodeSite implements ActivePartitionCases, CloneCases {
+class TwoNodeSiteTest extends OnTwoNodeSite implements ActivePartitionCases, CloneCases, SickHalfCases {
     @Test
     void theNodesContinueWithoutTheQnetdHost() {
         assertThat(qnetd.run("corosync-qnetd-tool -l")).contains("Cluster \"site\"", "Node ID 1", "Node ID 2");
