@@ -210,12 +210,15 @@ public final class Quarantine {
         noteSupport(multicast.originator(), multicast.supportsQuarantine());
     }
 
-    /** Records a change of phase. In a large ring, the commit token may be the first packet that is too large for a member. */
+    /**
+     * Records a change of phase. A token may be the first packet that is too large for a member: the commit token of a large ring, or a
+     * token with many retransmit requests during the recovery.
+     */
     public void phaseChanged(Ring.Phase from, Ring.Phase to, long now) {
         if (to == Ring.Phase.COMMIT) {
             committedNanos = now;
             reservation.renewFor(surroundings.ringSequence());
-        } else if (from == Ring.Phase.COMMIT
+        } else if ((from == Ring.Phase.COMMIT || from == Ring.Phase.RECOVERY)
                 && to == Ring.Phase.GATHER
                 && now - committedNanos >= ProgressWatch.STALLED_NANOS) {
             diagnose(STALLED_PAUSE_NANOS, STALLED_ROUNDS, now);
