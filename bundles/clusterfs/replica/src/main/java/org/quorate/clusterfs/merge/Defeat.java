@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Conflict.Reason;
 import org.quorate.clusterfs.merge.Provenance.Origin;
@@ -38,25 +39,41 @@ public record Defeat(
         if (ownProvenance.origin() == Origin.OUTSIDE) {
             return own.entries() > 1 ? notice(Reason.FOREIGN_COPY) : nothing();
         }
-        var ownLog = ownProvenance.branches();
+        var ownLog = ownLog();
         var winnerLog = winnerProvenance.branches();
-        if (hasConfirmedChangesAfterFork()) {
-            // The winner may be an old image with a branch that this copy has received since, and partly undone.
-            long fork = Math.max(winnerProvenance.fork(), ownLog.descendsFrom(winnerLog));
-            return ThreeWay.of(this, Branch.since(fork, own, Math.max(fork, ownLog.includes(winnerLog)), winner));
-        }
-        if (branch == null) {
-            return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
-        }
         long included = winnerLog.includes(ownLog);
         if (included >= own.version()) {
             // Safe: a segment enters a log only with its changes, or after their replay was acknowledged.
             return nothing();
         }
+        if (hasConfirmedChangesAfterFork()) {
+            // The winner may be an old image with a branch that this copy has received since, and partly undone.
+            var stored = ownProvenance.branches();
+            long fork = Math.max(winnerProvenance.fork(), stored.descendsFrom(winnerLog));
+            var lost = Branch.since(fork, own, Math.max(fork, stored.includes(winnerLog)), winner);
+            return ThreeWay.of(this, included > fork ? lost.after(included, own, fork, winner) : lost);
+        }
+        if (branch == null) {
+            return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
+        }
         if (isPartlyIncluded(branch, included)) {
             return ThreeWay.of(this, branch.after(included, own, winnerLog.descendsFrom(ownLog), winner));
         }
         return ThreeWay.of(this, withInheritedChanges(branch));
+    }
+
+    /** Returns the log of the replaced copy, with the confirmed rings that the winner lacks. Several nodes may each replay those. */
+    BranchLog ownLog() {
+        if (!hasConfirmedChangesAfterFork()) {
+            return ownProvenance.branches();
+        }
+        long confirmed = confirmedVersion();
+        var rings = Stream.concat(
+                        ownProvenance.ringEnds().stream().filter(end -> end < confirmed), Stream.of(confirmed))
+                .filter(end -> end > winnerProvenance.fork() && Tree.ring(end) > 0)
+                .map(end -> new BranchLog.Segment(BranchLog.id("ring", Tree.ring(end)), 0, end, false))
+                .toList();
+        return ownProvenance.branches().and(new BranchLog(rings));
     }
 
     /** Returns whether only the log shows that the winner has a part of the branch. Otherwise the recorded base is more exact. */
@@ -88,12 +105,14 @@ public record Defeat(
 
     /** A majority may have acknowledged changes that the winner's nodes had not stored when they continued without it. */
     private boolean hasConfirmedChangesAfterFork() {
-        long confirmed = ownProvenance.fork() == 0 ? own.version() : ownProvenance.fork();
-        confirmed =
-                branch == null ? confirmed : Math.min(confirmed, branch.base().version());
         return ownProvenance.origin() == Origin.CLUSTER
                 && winnerProvenance.fork() != 0
-                && confirmed > winnerProvenance.fork();
+                && confirmedVersion() > winnerProvenance.fork();
+    }
+
+    private long confirmedVersion() {
+        long confirmed = ownProvenance.fork() == 0 ? own.version() : ownProvenance.fork();
+        return branch == null ? confirmed : Math.min(confirmed, branch.base().version());
     }
 
     /**

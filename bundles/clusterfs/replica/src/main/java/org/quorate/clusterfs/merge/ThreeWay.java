@@ -81,9 +81,8 @@ final class ThreeWay {
         // Other nodes skip what the log includes, so it must not get a change that this merge has left out.
         return delegated || !defeat.isCoveredBy(branch)
                 ? merge
-                : merge.with(defeat.ownProvenance()
-                        .branches()
-                        .replayedInto(defeat.winnerProvenance().branches()));
+                : merge.with(
+                        defeat.ownLog().replayedInto(defeat.winnerProvenance().branches()));
     }
 
     /** Returns whether an edit deletes a guest that has only moved, and whose arrival is not replayed because the winner has had it. */

@@ -57,6 +57,12 @@ class HaCampaignTest {
     }
 
     @Test
+    @Tag("regression")
+    void aSecondHolderOfALosingCopyDoesNotReplayWhatWasDeletedSince() {
+        assertThat(HaSimulator.run(HaPlan.of(2055, 300)).failure()).isEmpty();
+    }
+
+    @Test
     void equalPlansGiveEqualRuns() {
         var plan = HaPlan.of(42, 200).with(EnumSet.allOf(HaFault.class));
         assertThat(HaSimulator.run(plan)).isEqualTo(HaSimulator.run(plan));
