@@ -62,7 +62,9 @@ class ReleasedHomeTest {
             assertThat(before.fork()).isPositive().isLessThan(change);
             assertThat(before.ringEnds()).isNotEmpty();
             var file = released.home.resolve("state/tree-lineage");
-            assertThat(provenance(file)).isEqualTo(before);
+            // The node has added records that the release did not have.
+            assertThat(provenance(file).with(before.branches()).with(before.attendance()))
+                    .isEqualTo(before);
 
             released.startSecondNode();
             Await.until(
