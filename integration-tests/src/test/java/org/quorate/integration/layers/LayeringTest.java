@@ -27,6 +27,7 @@ import org.quorate.access.UserConfig;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.ha.config.Scheduling;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -198,7 +199,8 @@ class LayeringTest {
                                 || core.startsWith(type.getPackageName() + ".probe") // the contract it answers with
                                 || core.equals("org.quorate.ha.control..") // how its store refuses a write
                                         && (type.isEquivalentTo(TreeException.class)
-                                                || type.isEquivalentTo(TreeError.class))
+                                                || type.isEquivalentTo(TreeError.class)
+                                                || type.isEquivalentTo(AbsentNode.class))
                                 || core.equals("org.quorate.clusterfs.merge..") // which paths it merges, and how
                                         && (type.isEquivalentTo(RuntimeState.class)
                                                 || type.getName().startsWith(UserConfig.class.getName()))
@@ -277,6 +279,7 @@ class LayeringTest {
                                 "org.osgi.annotation..")
                         .or(type(TreeException.class))
                         .or(type(TreeError.class))
+                        .or(type(AbsentNode.class))
                         .or(type(Scheduling.class))
                         .or(type(ClusterConfig.class))
                         .or(type(ConfigurationException.class))));

@@ -32,6 +32,10 @@ class HaMutantTest {
             code -> code.invokestatic(ConstantDescs.CD_List, "of", MethodTypeDesc.of(ConstantDescs.CD_List), true)
                     .areturn());
 
+    /** With two_node, the start rule is a second defence against the same faults, so it is reverted too. */
+    private static final Edit NO_FENCING_OF_UNSEEN_NODES = Edit.body(
+            "ha.control.StartRule", "needsDevice", code -> code.iconst_0().ireturn());
+
     static Stream<Arguments> mutants() {
         return Stream.of(
                 argumentSet(
@@ -47,14 +51,14 @@ class HaMutantTest {
                         "QDEVICE",
                         "BROKEN_LINK,POWER_LOSS",
                         HaInvariant.ONE_NODE,
-                        3),
+                        28),
                 argumentSet(
                         "no startup fencing with lowered expected votes",
                         NO_STARTUP_FENCING,
                         "MAJORITY",
                         "BROKEN_LINK,EXPECTED_VOTES,OPERATOR",
                         HaInvariant.ONE_NODE,
-                        7),
+                        14),
                 argumentSet(
                         "a restarted process trusts what its predecessor knew about absent nodes",
                         Edit.call(
@@ -86,14 +90,14 @@ class HaMutantTest {
                         "TWO_NODE",
                         "BROKEN_LINK",
                         HaInvariant.NO_FENCE_LOOP,
-                        15),
+                        16),
                 argumentSet(
                         "lowered expected votes renew the lease",
                         Edit.answer("ha.control.Controller", "renewLease", "isExclusive", 1),
                         "WATCHDOG",
                         "BROKEN_LINK,EXPECTED_VOTES",
                         HaInvariant.ONE_NODE,
-                        11),
+                        14),
                 argumentSet(
                         "a node without its watchdog starts services",
                         Edit.body(
@@ -152,15 +156,18 @@ class HaMutantTest {
                         "MAJORITY",
                         "BROKEN_LINK,FENCE_DEVICE",
                         HaInvariant.ONE_NODE,
-                        26));
+                        42));
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
     void isFoundAndTheSameSeedPassesWithoutTheDefect(
             Edit edit, String layout, String faults, HaInvariant violated, int knownSeed) throws Exception {
-        long seed = (Long) new MutantLoader(List.of(edit))
-                .call(HaMutantTest.class, "hunt", layout, faults, violated.name(), knownSeed);
+        var edits = layout.equals("TWO_NODE") && violated == HaInvariant.ONE_NODE
+                ? List.of(edit, NO_FENCING_OF_UNSEEN_NODES)
+                : List.of(edit);
+        long seed = (Long)
+                new MutantLoader(edits).call(HaMutantTest.class, "hunt", layout, faults, violated.name(), knownSeed);
         System.out.println("planted in " + edit.type() + "." + edit.method() + ", found by seed " + seed);
         assertThat(seed).as("first seed that violates %s", violated).isPositive();
         assertThat(HaSimulator.run(plan(seed, layout, faults)).failure()).isEmpty();

@@ -31,21 +31,21 @@ class MutantTest {
     /** A seed that is known to expose the mutant. If a change to a core outdates it, the search continues with the other seeds. */
     private static int firstSeed(Mutant mutant) {
         return switch (mutant) {
-            case ARU_GOES_PAST_A_HOLE -> 2;
+            case ARU_GOES_PAST_A_HOLE -> 3;
             case RING_ID_IS_NOT_PERSISTED -> 9;
             case RECOVERED_MESSAGES_ARE_DROPPED -> 12;
             case MESSAGES_OF_OTHER_RINGS_ARE_TAKEN -> 3;
-            case LEAVES_OF_PROCESSES_ARE_LOST -> 17;
+            case LEAVES_OF_PROCESSES_ARE_LOST -> 20;
             case STALE_JOINS_ARE_ACCEPTED -> 22;
             case ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED -> 10;
             case TOKENS_OF_STRANGERS_ARE_TAKEN -> 10;
             case NOBODY_NEEDS_TO_AGREE -> 5;
             case MINORITIES_DO_NOT_TRACK_THEIR_CHANGES -> 13;
             case CHANGES_ARE_NOT_REPLAYED -> 7;
-            case OLD_COPIES_VOTE -> 44;
+            case OLD_COPIES_VOTE -> 52;
             case GUESTS_ARE_NEVER_ELSEWHERE -> 2;
             case CHECKSUMS_OF_STORES_ARE_NOT_COMPARED -> 3;
-            case EVERY_CONFIGURATION_IS_NEWER -> 5;
+            case EVERY_CONFIGURATION_IS_NEWER -> 6;
             case SURVIVORS_ALL_COUNT_AS_COMPLETE -> 14;
             default -> 1;
         };

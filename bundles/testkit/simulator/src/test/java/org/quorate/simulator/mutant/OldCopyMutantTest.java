@@ -39,7 +39,7 @@ class OldCopyMutantTest {
                         "QDEVICE",
                         "ONBOOT_GUEST,POWER_LOSS,POWER_FAILURE",
                         "CURRENT_COPY",
-                        1),
+                        18),
                 argumentSet(
                         "a majority fences no unseen node after a cold start",
                         Edit.body(
@@ -56,7 +56,7 @@ class OldCopyMutantTest {
                         WITHOUT_HA,
                         "FORCED_QUORUM",
                         "I1",
-                        1),
+                        31),
                 argumentSet(
                         "a restored node replays its old branch",
                         Edit.body(
@@ -66,7 +66,7 @@ class OldCopyMutantTest {
                         "QDEVICE",
                         "OLD_IMAGE,POWER_LOSS",
                         "I24",
-                        1),
+                        136),
                 argumentSet(
                         "a fencing record outlasts later work",
                         Edit.body(
@@ -76,21 +76,21 @@ class OldCopyMutantTest {
                         "MAJORITY",
                         "EXPECTED_VOTES,POWER_FAILURE",
                         "NEWER_COPY_WINS",
-                        1),
+                        13),
                 argumentSet(
                         "the release of a lock is lost with the copy",
                         Edit.body("clusterfs.replica.ReturnedLocks", "adopting", code -> code.return_()),
                         "QDEVICE_WATCHDOG",
                         "BROKEN_LINK,DEVICE_VOTE",
                         "I25",
-                        1),
+                        27),
                 argumentSet(
                         "a member with a slow disk stays",
                         Edit.answer("clusterfs.replica.Durability", "pollStore", "allMatch", 0),
                         "QDEVICE_WATCHDOG",
                         "SLOW_DISK",
                         "keeps waiting for a sick node",
-                        1),
+                        22),
                 argumentSet(
                         "a half does not evict a member that loses large packets",
                         Edit.body(
@@ -117,7 +117,7 @@ class OldCopyMutantTest {
                         "QDEVICE",
                         "POWER_LOSS",
                         "still waits for it",
-                        1));
+                        9));
     }
 
     @ParameterizedTest
