@@ -50,12 +50,14 @@ final class StartRule {
     /**
      * Returns whether a node must be fenced by its device, even if this copy is current. While this partition was off, an operator may have
      * forced quorum on that node, which then renews its own lease. A last survivor or a majority that has seen the node fenced before
-     * continues if the device fails, because a machine that is broken often has no working device either.
+     * continues if the device fails, because a machine that is broken often has no working device either. After {@code pvecm
+     * expected} an operator is present, and can acknowledge the node again.
      */
     boolean needsDevice(AbsentNode node) {
         boolean excused = node.fenced()
                 && !node.mayBeAhead()
-                && !fences.failure(node.name()).isEmpty();
+                && !fences.failure(node.name()).isEmpty()
+                && !host.partition().isForced();
         return node.unseen() && fences.hasDevice(node.name()) && !excused;
     }
 

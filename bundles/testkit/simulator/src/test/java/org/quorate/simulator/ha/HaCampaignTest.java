@@ -63,6 +63,12 @@ class HaCampaignTest {
     }
 
     @Test
+    @Tag("regression")
+    void aForcedNodeDoesNotRelyOnAnEarlierFenceWhenTheDeviceFails() {
+        assertThat(HaSimulator.run(HaPlan.of(3394, 300)).failure()).isEmpty();
+    }
+
+    @Test
     void equalPlansGiveEqualRuns() {
         var plan = HaPlan.of(42, 200).with(EnumSet.allOf(HaFault.class));
         assertThat(HaSimulator.run(plan)).isEqualTo(HaSimulator.run(plan));
