@@ -13,6 +13,7 @@ import org.quorate.simulator.Invariant;
 import org.quorate.simulator.Outcome.Failure;
 import org.quorate.simulator.node.Request;
 import org.quorate.simulator.node.SimulatedNode;
+import org.quorate.simulator.world.Setting;
 import org.quorate.simulator.world.World;
 import org.quorate.totem.frame.Frame;
 import org.quorate.totem.frame.Multicast;
@@ -44,6 +45,9 @@ public final class Judge {
     private final ReleasesLast releases;
     private final boolean liars;
 
+    /** Whether a minority may have written without the others' changes. Only then are I5 and I9 limited to majorities. */
+    private boolean diverged;
+
     /**
      * Of a world.
      *
@@ -69,6 +73,7 @@ public final class Judge {
         this.merges = new MinorityWritesAreMerged(this);
         this.deletions = new DeletionsLast(this, world, writes);
         this.releases = new ReleasesLast(this, world);
+        this.diverged = world.setting().isTwoNode() || world.setting().rules() == Setting.Rules.QUORUM_DEVICE;
     }
 
     /** Whether a frame must change nothing at a node, as it is of an older ring or of somebody outside. */
@@ -290,6 +295,7 @@ public final class Judge {
 
     /** The operator lowers the expected votes on a node. */
     public void forcesQuorum(SimulatedNode node) {
+        diverged = true;
         quorum.forced(node);
     }
 
@@ -307,6 +313,7 @@ public final class Judge {
 
     /** A checked write was acknowledged in local mode. */
     public void writtenLocally(SimulatedNode node, int number) {
+        diverged = true;
         merges.acknowledged(node, number);
     }
 
@@ -324,9 +331,21 @@ public final class Judge {
         }
     }
 
+    /** Returns whether a request must follow all earlier acknowledged ones. */
+    boolean isOrdered(Request request) {
+        return request.hasConfirmedMajority() || !diverged;
+    }
+
+    boolean mayHaveDiverged() {
+        return diverged;
+    }
+
     /** Somebody has the lock. */
     public void acquired(SimulatedNode node, Request request) {
-        if (!liars && request.hasConfirmedMajority()) {
+        // A change that a majority has ordered can be acknowledged after a split, by one side alone.
+        boolean exclusive =
+                !diverged || (request.hasConfirmedMajority() && node.tree().hasConfirmedMajority());
+        if (!liars && exclusive && node.tree().isEstablished()) {
             lock.acquired(node, request.version());
         } else {
             lock.acquiredWithoutMajority(node);
@@ -353,6 +372,7 @@ public final class Judge {
         versions.restored(node);
         writes.restored(node);
         quorum.restored(node);
+        diverged = true;
     }
 
     /** A node's store has been damaged. */

@@ -27,7 +27,7 @@ final class RealTimeOrder {
 
     void acknowledged(SimulatedNode node, Request request) {
         if (!request.isForced()
-                || !request.hasConfirmedMajority()
+                || !judge.isOrdered(request)
                 || request.after() < 0
                 || !writes.isPromised(request.after())
                 || replayed.contains(request.after())) {
@@ -46,7 +46,7 @@ final class RealTimeOrder {
         for (var entry : replaced.removed()) {
             int number = Client.number(entry.name());
             if (number >= 0 && writes.isPromised(number) && replaced.after().find(entry.path()) == null) {
-                if (node.tree().willReplay(entry.path())) {
+                if (judge.mayHaveDiverged() && node.tree().willReplay(entry.path())) {
                     replayed.add(number);
                     continue;
                 }
