@@ -20,8 +20,15 @@ final class DeletionsLast {
     private final World world;
     private final AcknowledgedSurvives writes;
 
-    /** By path: the nodes that have stored the deletion, and whose disks have not been replaced since. */
-    private final Map<String, Set<SimulatedNode>> deleted = new TreeMap<>();
+    private final Map<String, Deletion> deleted = new TreeMap<>();
+
+    /** A deletion, with the nodes that have stored it and whose disks have not been replaced since. */
+    private record Deletion(long version, Set<SimulatedNode> holders) {
+        /** A node that lags applies the original creation after a majority has stored the deletion. */
+        boolean follows(long other) {
+            return Tree.ring(other) == Tree.ring(version) && other < version;
+        }
+    }
 
     DeletionsLast(Judge judge, World world, AcknowledgedSurvives writes) {
         this.judge = judge;
@@ -35,21 +42,28 @@ final class DeletionsLast {
                 && path.startsWith(Client.REVOCABLE)) {
             deleted.put(
                     path,
-                    world.nodes().stream()
-                            .filter(node -> node.disk().isForced()
-                                    && Tree.ring(node.disk().version()) == Tree.ring(request.version())
-                                    && node.disk().version() >= request.version())
-                            .collect(Collectors.toSet()));
+                    new Deletion(
+                            request.version(),
+                            world.nodes().stream()
+                                    .filter(node -> node.disk().isForced()
+                                            && Tree.ring(node.disk().version()) == Tree.ring(request.version())
+                                            && node.disk().version() >= request.version())
+                                    .collect(Collectors.toSet())));
         }
     }
 
     void diskChanged(SimulatedNode node) {
-        deleted.values().forEach(holders -> holders.remove(node));
+        deleted.values().forEach(deletion -> deletion.holders().remove(node));
     }
 
     /** A replay creates an entry as a change, and an older copy that wins brings it along. */
     void made(Applied applied) {
-        applied.put().forEach(entry -> checkDeleted(entry.path()));
+        for (var entry : applied.put()) {
+            var deletion = deleted.get(entry.path());
+            if (deletion != null && !deletion.follows(applied.after().version())) {
+                checkDeleted(entry.path());
+            }
+        }
     }
 
     void atRest(List<SimulatedNode> core) {
@@ -63,10 +77,10 @@ final class DeletionsLast {
     }
 
     private void checkDeleted(String path) {
-        var holders = deleted.remove(path);
-        if (holders != null && !holders.isEmpty() && !writes.majorityWasOutdated()) {
+        var deletion = deleted.remove(path);
+        if (deletion != null && !deletion.holders().isEmpty() && !writes.majorityWasOutdated()) {
             throw judge.violated(Invariant.I24, path + " exists again after a majority has deleted it");
-        } else if (holders != null) {
+        } else if (deletion != null) {
             judge.gap(Invariant.I24, "the deletion of " + path + " was lost with the databases that had stored it");
         }
     }
