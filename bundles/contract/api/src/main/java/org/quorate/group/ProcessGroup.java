@@ -86,6 +86,13 @@ public interface ProcessGroup extends AutoCloseable {
         task.run();
     }
 
+    /**
+     * Reports that this process has finished a state transfer with members on all nodes of the ring. If large packets are lost before
+     * that, the half that had the quorum device's vote keeps it, because the other half may have an old state. The cluster file system
+     * calls this method; the built-in provider ignores the calls of plugins.
+     */
+    default void stateTransferred() {}
+
     /** Returns the maximum message size in bytes. */
     int maxMessageBytes();
 

@@ -7,7 +7,7 @@
  * so a slow listener delays no other process.
  */
 @Export
-@Version("1.4.0")
+@Version("1.5.0")
 @NullMarked
 package org.quorate.group;
 

@@ -637,6 +637,9 @@ final class ReplicaHost {
         }
         membership.synced();
         shared();
+        if (complete.test(processes)) {
+            of.group().stateTransferred();
+        }
         if (!damage.isThere()) {
             opened(of);
         } else {

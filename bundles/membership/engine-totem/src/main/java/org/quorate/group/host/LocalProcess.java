@@ -191,6 +191,13 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
         }
     }
 
+    @Override
+    public void stateTransferred() {
+        if (!guard.isPlugin()) {
+            host.stateTransferred();
+        }
+    }
+
     private static long length(ByteBuffer... parts) {
         long length = 0;
         for (var part : parts) {

@@ -476,6 +476,10 @@ final class RingHost implements Executive.Host {
         execute(() -> executive.sendUnordered(nodes, message, System.nanoTime()));
     }
 
+    void stateTransferred() {
+        execute(() -> executive.stateTransferred(System.nanoTime()));
+    }
+
     // ---- on the ring thread
 
     boolean isSynchronised() {

@@ -25,8 +25,8 @@ final class HalfContest {
     /** Findings that are further apart are not consecutive. */
     private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A merge is complete when the ring still works this long after its synchronization. */
-    private static final long MERGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The time that a merge may take if nothing reports its state transfer, as under pmxcfs. */
+    private static final long MERGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Exceeds the time that a QNetd server needs to drop a silent client and to decide. */
     private static final int DEVICE_TIMEOUT_TICKS = 30 * Quarantine.TICKS_PER_SECOND;
@@ -56,7 +56,12 @@ final class HalfContest {
     }
 
     void synchronised(long now) {
-        mergedAtNanos = now + MERGE_NANOS;
+        mergedAtNanos = Math.min(mergedAtNanos, now + MERGE_NANOS);
+    }
+
+    /** The merge is complete with the next token that shows that every member has received the state. */
+    void stateTransferred(long now) {
+        mergedAtNanos = now;
     }
 
     /** Records a token without a sequence gap. */

@@ -261,6 +261,11 @@ public final class Quarantine {
         keepTicking(now);
     }
 
+    /** Records that the cluster file system has the same copy on all members. */
+    public void stateTransferred(long now) {
+        contest.stateTransferred(now);
+    }
+
     /** Records a token that the ring has accepted. */
     public void visited(Token token, long now) {
         if (token.aru() == token.seq()) {

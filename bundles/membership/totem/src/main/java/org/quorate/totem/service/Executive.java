@@ -182,6 +182,11 @@ public final class Executive {
         quarantine.reserved(sequence, nowNanos);
     }
 
+    /** Records that the cluster file system has the same copy on all members. */
+    public void stateTransferred(long nowNanos) {
+        quarantine.stateTransferred(nowNanos);
+    }
+
     /** Puts a service's message into the order; it was begun with {@link Message#begin}. */
     public void send(ByteBuffer message) {
         on(

@@ -411,6 +411,10 @@ public final class SimulatedNode implements Executive.Host {
         executive.sendUnordered(nodes, message, now());
     }
 
+    void stateTransferred() {
+        executive.stateTransferred(now());
+    }
+
     /** Where the message is that is being delivered. */
     long place() {
         return receipts.place();

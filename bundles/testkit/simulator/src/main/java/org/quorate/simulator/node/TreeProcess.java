@@ -480,6 +480,9 @@ public final class TreeProcess implements CpgListener {
         }
         failures = 0;
         node.world().judge().synced(node);
+        if (isComplete()) {
+            node.stateTransferred();
+        }
         follow(gate.synced(isComplete(), lacksCopies()));
     }
 

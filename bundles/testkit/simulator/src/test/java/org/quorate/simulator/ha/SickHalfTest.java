@@ -92,6 +92,27 @@ class SickHalfTest {
     }
 
     @Test
+    void aSurvivorLosesItsPriorityAsSoonAsTheReturningNodeHasItsCopy() {
+        machine(2).powerOff("test");
+        world.runFor(SETTLE_MILLIS);
+        machine(2).powerOn();
+        for (int i = 0; i < SETTLE_MILLIS && !hasCopyOfBoth(2); i += 10) {
+            world.runFor(10);
+        }
+        assertThat(hasCopyOfBoth(2)).isTrue();
+        world.runFor(10);
+
+        dropLargePacketsTo(1);
+        assertQuorate(2);
+    }
+
+    private boolean hasCopyOfBoth(int id) {
+        return node(id).isAlive()
+                && node(id).members().size() == 2
+                && node(id).tree().isOpen();
+    }
+
+    @Test
     void twoHealthyNodesOfFourEvictTwoSickOnes() {
         world = cluster(4);
         dropLargePacketsTo(1, 2);
