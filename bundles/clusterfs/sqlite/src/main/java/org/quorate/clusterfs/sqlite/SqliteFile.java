@@ -59,6 +59,9 @@ final class SqliteFile implements AutoCloseable {
 
     private boolean forces = true;
 
+    /** The version in row 0 after the last commit; null if it is not known. */
+    private @Nullable Long version;
+
     private SqliteFile(Path path, @Nullable FileLock lock, Connection connection, Checkpoints checkpoints)
             throws SQLException {
         this.path = path;
@@ -281,9 +284,11 @@ final class SqliteFile implements AutoCloseable {
             }
             // The driver's own transactions would hold the write lock from one batch to the next.
             begin.execute();
+            var next = version;
             for (var change : batch) {
                 switch (change) {
                     case StoreChange.Put(var entry) -> {
+                        next = entry.inode() == 0 ? Long.valueOf(entry.version()) : next;
                         put(entry);
                         checkpoints.written(entry.inode(), entry.data().length);
                     }
@@ -294,10 +299,18 @@ final class SqliteFile implements AutoCloseable {
                     }
                 }
             }
+            if (force && (version == null || version.equals(next))) {
+                // SQLite omits the fsync if no page has changed, but earlier commits may need it. This marks page 1 as
+                // changed.
+                execute("PRAGMA user_version = 0");
+                checkpoints.written(0, 0);
+            }
             commit.execute();
+            version = next;
             checkpoints.committed(connection);
         } catch (SQLException e) {
             statementsFailed = true;
+            version = null;
             rollBack(e);
             if (e instanceof SQLiteException failed && failed.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_FSYNC) {
                 // The kernel may have dropped pages of earlier commits, and a second fsync would not report that.

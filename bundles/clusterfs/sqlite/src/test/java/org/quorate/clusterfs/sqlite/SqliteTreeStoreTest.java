@@ -62,6 +62,19 @@ class SqliteTreeStoreTest {
         }
     }
 
+    /** SQLite calls fsync only for a transaction that appends to its log, and it appends no page whose content is unchanged. */
+    @Test
+    void aCommitThatChangesNothingStillSyncsTheEarlierOnes() throws Exception {
+        var store = open();
+        var log = file.resolveSibling("config.db-wal");
+        store.commit(List.of(version(1)), PROCESS);
+        for (var batch : List.of(List.<StoreChange>of(version(1)), List.<StoreChange>of())) {
+            long before = Files.size(log);
+            store.commit(batch, POWER);
+            assertThat(Files.size(log)).isGreaterThan(before);
+        }
+    }
+
     @Test
     void rowsComeBackAsTheyWere() throws Exception {
         var store = open();
