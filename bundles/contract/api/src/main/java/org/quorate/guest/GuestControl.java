@@ -37,4 +37,12 @@ public interface GuestControl {
     default Optional<String> startObstacle(long id) throws GuestException, InterruptedException {
         return Optional.empty();
     }
+
+    /**
+     * Returns why a guest of this node must not start without an operator: an absent node may have newer files, and run it too. Reserves
+     * nothing. The default finds no reason.
+     */
+    default Optional<String> staleCopyObstacle(long id) throws GuestException {
+        return Optional.empty();
+    }
 }

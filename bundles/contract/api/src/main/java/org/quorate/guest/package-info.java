@@ -1,6 +1,6 @@
 /** Virtual machines and containers. Front ends call {@link org.quorate.guest.Guests} and {@link org.quorate.guest.Migrations}. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.guest;
 

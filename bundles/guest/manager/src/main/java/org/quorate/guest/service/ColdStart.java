@@ -206,13 +206,15 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
         }
     }
 
-    /** Waits until the node is quorate and has caught up, so that guests that have moved are no longer listed here. */
+    /** Waits until the node is quorate, has caught up and has replayed its own changes, so that it lists the guests that are here now. */
     static void awaitQuorum(ClusterTree tree, BulkRequests.Pause pause) throws InterruptedException {
         while (true) {
             try {
                 if (tree.status().quorate()) {
                     ClusterTree.await(tree.sync());
-                    return;
+                    if (!new GuestConflicts(tree).isMerging()) {
+                        return;
+                    }
                 }
             } catch (TreeException _) {
                 // the membership is changing

@@ -21,9 +21,11 @@ import org.quorate.guest.GuestControl;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestHandle;
+import org.quorate.ha.HighAvailability;
 import org.quorate.health.Finding;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.demand.Demands;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.status.ClusterStatus;
 import org.quorate.storage.Volumes;
@@ -48,6 +50,7 @@ public final class LocalGuests implements GuestControl {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable ReplicaGuard replicas;
 
+    private final Demands demands;
     private final GuestHost host;
     private final GuestMonitor monitor;
     private final TreeWatch watch;
@@ -65,7 +68,9 @@ public final class LocalGuests implements GuestControl {
             @Reference NodeIdentity identity,
             @Reference NodeHome home,
             @Reference Reservations reservations,
-            @Reference Runtimes runtimes) {
+            @Reference Runtimes runtimes,
+            @Reference Demands demands) {
+        this.demands = demands;
         host = new GuestHost(
                 new GuestFiles(tree, identity.name()),
                 reservations,
@@ -140,5 +145,13 @@ public final class LocalGuests implements GuestControl {
         }
         var booting = host.gate().obstacle();
         return booting.isPresent() ? booting : new StorageCheck(host).outage(file.get());
+    }
+
+    @Override
+    public Optional<String> staleCopyObstacle(long id) throws GuestException {
+        var file = host.files().find(id);
+        return file.isEmpty()
+                ? Optional.empty()
+                : new StaleCopyGuard(host, () -> demands.find(HighAvailability.class)).obstacle(file.get());
     }
 }

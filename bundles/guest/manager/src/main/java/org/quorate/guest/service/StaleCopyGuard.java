@@ -46,13 +46,16 @@ record StaleCopyGuard(GuestHost host, Supplier<Optional<HighAvailability>> ha) {
                 .filter(names -> !names.isEmpty());
     }
 
-    /** A guest whose disks exist only here can have left only by a migration, which this node's copy would show. */
+    /** Another node needs the guest's data: shared disks, a replica or a backup. A migration would show in this node's copy. */
     private boolean couldRunElsewhere(GuestFile file) throws GuestException {
         var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
         var disks = Disks.live(file.config()).stream()
                 .filter(disk -> !disk.isEmpty() && !disk.isCdrom() && !disk.isUnused())
                 .toList();
         return disks.isEmpty()
+                || storages.storages().stream()
+                        .anyMatch(storage ->
+                                storage.isShared() && storage.content().contains("backup"))
                 || disks.stream().anyMatch(disk -> disk.volumeId().isEmpty() || Disks.isShared(disk, storages))
                 || ReplicationConfig.parse(host.files().bytes(ReplicationConfig.FILE)).jobs().stream()
                         .anyMatch(job -> job.guest() == file.guest().id());

@@ -132,6 +132,35 @@ class ColdStartTest {
     }
 
     @Test
+    void startsAGuestWhoseMoveToThisNodeIsStillBeingReplayed() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
+        node.tree.move("nodes/n1/qemu-server/100.conf", "nodes/n2/qemu-server/100.conf");
+        node.tree.phase = () -> "merging the changes that this node made while it was separated";
+        node.pause = _ -> {
+            if (node.tree.phase.get().startsWith("merging")) {
+                node.tree.move("nodes/n2/qemu-server/100.conf", "nodes/n1/qemu-server/100.conf");
+                node.tree.phase = () -> "synced";
+            }
+        };
+        reboot();
+        coldStart();
+        assertThat(node.runtime.guests).containsKey(100L);
+    }
+
+    @Test
+    void aGuestWithLocalDisksWaitsIfAnotherNodeCouldHaveRestoredItsBackup() throws Exception {
+        node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
+        node.tree.absent = List.of(new AbsentNode(2, "n2", true, true, false));
+        var guard = new StaleCopyGuard(node.host, Optional::empty);
+        var file = node.host.files().find(100).orElseThrow();
+        node.tree.texts().put("storage.cfg", "dir: nas\n\tpath /mnt/nas\n\tshared 1\n\tcontent iso\n");
+        assertThat(guard.obstacle(file)).isEmpty();
+
+        node.tree.texts().put("storage.cfg", "dir: nas\n\tpath /mnt/nas\n\tshared 1\n\tcontent iso,backup\n");
+        assertThat(guard.obstacle(file)).get().asString().startsWith("n2 may have newer files");
+    }
+
+    @Test
     void startsOnlyGuestsWithLocalDisksWhileAnAbsentNodeMayHaveNewerFiles() throws Exception {
         node.vm(100, "ide0: local:100/a.raw", "onboot: 1");
         node.vm(101, "ide0: local:101/a.raw", "onboot: 1");

@@ -211,6 +211,10 @@ final class Settler {
         if (handle == null || subject.live() || !subject.run()) {
             return;
         }
+        var obstacle = services.guests().staleCopyObstacle(subject.guest());
+        if (obstacle.isPresent()) {
+            throw new GuestException(GuestException.Kind.CONFLICT, obstacle.get());
+        }
         try {
             handle.start(log);
         } catch (GuestException e) {

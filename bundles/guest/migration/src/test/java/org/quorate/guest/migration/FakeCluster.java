@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +45,7 @@ final class FakeCluster {
     final Set<FakeConnection> open = ConcurrentHashMap.newKeySet();
     final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
     String sections = "";
+    volatile Optional<String> staleCopy = Optional.empty();
     /** The step at which the source's machine fails. */
     String fatalStep = "";
 

@@ -278,6 +278,9 @@ final class FakeNode {
             if (method.equals("cancellation")) {
                 throw (InterruptedException) arguments[0];
             }
+            if (method.equals("staleCopyObstacle")) {
+                return cluster.staleCopy;
+            }
             if (method.equals("activity")) {
                 return Optional.of(new GuestActivity(1, process, Map.of())).filter(_ -> !process.isEmpty());
             }

@@ -316,6 +316,22 @@ class MigratorTest {
         assertThat(cluster.target.path(DISK)).hasContent("replica");
     }
 
+    @Test
+    void aRollbackAfterACrashStartsTheContainerOnlyFromACurrentCopy() throws Exception {
+        cluster = new FakeCluster(directory.resolve("ct"), GuestType.LXC);
+        cluster.source.run();
+        cluster.fatalStep = "n1 move";
+        assertThatThrownBy(() -> cluster.migrate(Map.of("restart", "1"))).isInstanceOf(FakeNode.KilledException.class);
+
+        cluster.staleCopy = Optional.of("n2 may have newer files");
+        assertThat(cluster.source.migrator().settleAll()).isTrue();
+        assertThat(cluster.source.process).isEmpty();
+
+        cluster.staleCopy = Optional.empty();
+        cluster.recover(List.of(cluster.source, cluster.target));
+        assertThat(cluster.source.process).isEqualTo("running");
+    }
+
     private void loseTheSourceBeforeTheRename() throws Exception {
         cluster.fatalStep = "n1 move";
         assertThatThrownBy(() -> cluster.migrate(Map.of())).isInstanceOf(FakeNode.KilledException.class);
