@@ -246,4 +246,14 @@ public interface ClusterTree {
     default List<AbsentNode> absentNodes() {
         return List.of();
     }
+
+    /**
+     * Returns whether this node has changed a path in a copy that was replaced, and has not finished merging that copy. The path may then
+     * change again, as soon as the node is quorate. Does not block.
+     *
+     * @param path relative to the root, without a leading slash
+     */
+    default boolean isReplayPending(String path) {
+        return false;
+    }
 }

@@ -41,7 +41,7 @@ import org.quorate.clusterfs.tree.Names;
  *
  * logs:        | log | attendance | for each merge: log | for the takeover: log, attendance |
  * log:         | list of (id u64, after u64, up to u64, replayed u8) |
- * attendance:  | behind: list of u32 | fenced: list of u32 | majority: list of u32 | time u32 |
+ * attendance:  | behind: list of u32 | fenced: list of u32 | unmerged: list of u32 | majority: list of u32 | time u32 |
  * </pre>
  *
  * Release 0.2.0 neither writes nor reads the addition, and release 0.3.0 not the logs. A takeover without a branch is only in the addition.
@@ -179,7 +179,8 @@ public final class LineageCodec {
     private static void writeRecords(DataOutputStream out, Provenance provenance) throws IOException {
         writeLog(out, provenance.branches());
         var attendance = provenance.attendance();
-        for (var nodes : List.of(attendance.behind(), attendance.fenced(), attendance.majority())) {
+        for (var nodes :
+                List.of(attendance.behind(), attendance.fenced(), attendance.unmerged(), attendance.majority())) {
             writeAll(out, new TreeSet<>(nodes), DataOutputStream::writeInt);
         }
         out.writeInt(attendance.majoritySeconds());
@@ -188,7 +189,7 @@ public final class LineageCodec {
     private static Provenance readRecords(DataInputStream in, Provenance provenance) throws IOException {
         return provenance
                 .with(readLog(in))
-                .with(new Attendance(readNodes(in), readNodes(in), readNodes(in), in.readInt()));
+                .with(new Attendance(readNodes(in), readNodes(in), readNodes(in), readNodes(in), in.readInt()));
     }
 
     private static Set<Integer> readNodes(DataInputStream in) throws IOException {

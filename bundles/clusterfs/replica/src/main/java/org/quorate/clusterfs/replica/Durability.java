@@ -109,10 +109,10 @@ final class Durability {
         return versions;
     }
 
-    /** Returns whether a member has changes to replay. Before its first report after a round, that is assumed if {@code diverged}. */
-    boolean mayBeMerging(Member member, boolean diverged) {
+    /** Returns whether a member has changes to replay. Before its first report after a round, that is assumed if {@code suspected}. */
+    boolean mayBeMerging(Member member, boolean suspected) {
         var report = reports.get(member);
-        return report != null && (report.merging() || (diverged && report.equals(Report.NONE)));
+        return report != null && (report.merging() || (suspected && report.equals(Report.NONE)));
     }
 
     /** Asks all members for a report, and returns false if this node must store its lineage first. */

@@ -5,14 +5,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.merge.Provenance.Origin;
+import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeSummary;
 import org.quorate.clusterfs.wire.Ancestry;
 
 /**
- * Ranks the members' copies. The winner has the best {@linkplain Origin origin}; among those, it is not fenced; among those, it has the
- * highest version. Unless every member has sent its ancestry, only the version counts. See {@code docs/design/majority.md}.
+ * Ranks the members' copies. The winner has the best {@linkplain Origin origin}; among those, it is not fenced; among those, it is not
+ * behind a last survivor; among those, it has the highest version. Unless every member has sent its ancestry, only the version counts. See {@code docs/design/majority.md}.
  *
  * @param summaries of at least one member
  */
@@ -35,7 +37,39 @@ record Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> 
         if (isFenced(one) != isFenced(other)) {
             return isFenced(other);
         }
+        if (isBehind(one) != isBehind(other)) {
+            return isBehind(other);
+        }
         return summary(one).isAhead(summary(other));
+    }
+
+    /**
+     * Returns whether a last survivor has recorded all holders of this member's copy as behind. A later confirmed ring outdates that
+     * record, which then comes from a restored image.
+     */
+    private boolean isBehind(Member member) {
+        return isRanked()
+                && hasEvidence()
+                && summaries.keySet().stream()
+                        .anyMatch(other -> !summary(other).equals(summary(member))
+                                && Tree.ring(summary(other).version())
+                                        >= Tree.ring(summary(member).version())
+                                && provenance(other)
+                                        .attendance()
+                                        .behind()
+                                        .containsAll(holders(member).stream()
+                                                .map(Member::nodeId)
+                                                .toList()));
+    }
+
+    /** Returns the members that have lost, and may have acknowledged changes which the winner lacks. */
+    Set<Member> unmerged(Member leader, long winnersFork) {
+        return summaries.keySet().stream()
+                .filter(member ->
+                        ancestries.containsKey(member) && !summary(member).equals(summary(leader)))
+                .filter(member -> provenance(member).fork() != 0
+                        || (winnersFork != 0 && summary(member).version() > winnersFork))
+                .collect(Collectors.toSet());
     }
 
     private boolean isRanked() {

@@ -125,6 +125,13 @@ public final class Replica {
         return merger.isPending() && state.isWritable();
     }
 
+    /** Returns whether this node still has to replay a change of a path, which it can do only while it is writable. */
+    public boolean isReplayPending(String path) {
+        return divergence.lineage().merges().stream()
+                .flatMap(merge -> merge.edits().stream())
+                .anyMatch(edit -> edit.path().equals(path));
+    }
+
     /**
      * Returns whether the quorum depends on nodes whose copies are not in the group. The host then neither sends nor acknowledges changes,
      * until the next {@link ReplicaEffect.Moved}. This does not apply before the first majority, because the other nodes may run corosync

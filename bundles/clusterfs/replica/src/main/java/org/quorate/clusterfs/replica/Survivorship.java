@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +33,8 @@ final class Survivorship {
 
     private boolean withOlderMember;
 
-    /** Whether a member of the last round had continued without a majority. */
-    private boolean diverged;
+    /** The nodes that a round has shown with changes which this copy lacks. They are stored when the replica is synchronized again. */
+    private final Set<Integer> unmerged = new HashSet<>();
 
     /** Whether the copy was current at the last roll call, and the quorum device has voted for no other partition since. */
     private boolean inOffice;
@@ -73,13 +74,26 @@ final class Survivorship {
     void met(StateRound round, Verdict verdict) {
         // Older members cannot say whether they have just started, and do not wait for unseen nodes themselves.
         withOlderMember = !round.olderMembers().isEmpty();
-        diverged = verdict.ancestries().values().stream()
-                .anyMatch(ancestry -> ancestry.provenance().fork() != 0);
+        for (var loser : verdict.unmerged()) {
+            unmerged.add(loser.nodeId());
+            var ancestry = Objects.requireNonNull(verdict.ancestries().get(loser));
+            ancestry.provenance().attendance().unmerged().stream()
+                    .filter(node -> !verdict.provenance().attendance().fenced().contains(node))
+                    .forEach(unmerged::add);
+        }
+        if (verdict.provenance().fork() != 0 && !verdict.synced().contains(state.self)) {
+            verdict.synced().forEach(winner -> unmerged.add(winner.nodeId())); // until this node has adopted their copy
+        }
         for (var ancestry : verdict.ancestries().values()) {
             var evidence = ancestry.evidence();
             withOlderMember |= evidence == null;
             witnessed.addAll(evidence == null ? Set.of() : evidence.witnessed());
         }
+    }
+
+    /** Notes that the winning copy has replaced this node's. */
+    void adopted(Verdict verdict) {
+        verdict.synced().forEach(winner -> unmerged.remove(winner.nodeId()));
     }
 
     /** Takes in a change that may be a fencing record. */
@@ -128,7 +142,7 @@ final class Survivorship {
         witnessed.addAll(withOlderMember ? votes.configured().keySet() : members);
         fenced.removeAll(members);
         var absent = votes.others(members);
-        var next = attendance().attendedBy(members);
+        var next = withMerges(attendance().attendedBy(members));
         boolean current = isCurrent(members, absent);
         // While a node that has left the group is in the tally, that may be the tally of the previous ring.
         if (current
@@ -145,6 +159,22 @@ final class Survivorship {
                 && !votes.configured().isEmpty()) {
             callRoll(effects);
         }
+    }
+
+    /**
+     * Records which nodes have changes to replay. Safe: a node is removed only by its own report, which follows its last replayed change,
+     * or by fencing. A node that leaves in the middle of its merge therefore counts as ahead, also for a majority and after a restart.
+     */
+    private Attendance withMerges(Attendance last) {
+        var next = last.withUnmerged(unmerged);
+        unmerged.clear();
+        for (var member : state.members) {
+            boolean merging = member.equals(state.self)
+                    ? !divergence.lineage().merges().isEmpty()
+                    : durability.mayBeMerging(member, next.unmerged().contains(member.nodeId()));
+            next = merging ? next.withUnmerged(Set.of(member.nodeId())) : next.withMerged(Set.of(member.nodeId()));
+        }
+        return next;
     }
 
     /**
@@ -178,13 +208,13 @@ final class Survivorship {
         var absent = state.votes.others(members);
         boolean current = isCurrent(members, absent);
         var merging = state.others().stream()
-                .filter(member -> durability.mayBeMerging(member, diverged))
+                .filter(member -> attendance().unmerged().contains(member.nodeId()))
                 .map(member -> new Absence(member.nodeId(), true, false, false));
         var missing = absent.stream()
                 .filter(id -> id != state.self.nodeId())
                 .map(id -> new Absence(
                         id,
-                        !current && !fenced.contains(id),
+                        attendance().unmerged().contains(id) || (!current && !fenced.contains(id)),
                         !witnessed.contains(id),
                         attendance().fenced().contains(id)));
         return Stream.concat(merging, missing)

@@ -325,6 +325,7 @@ final class Synchronization {
             return;
         }
         boolean diverged = divergence.lost(result.tree(), round.verdict(), effects);
+        survivorship.adopted(round.verdict());
         returnedLocks.adopting(result.put(), divergence.lineage().forgotten(), effects);
         effects.add(new ReplicaEffect.Replaced(state.tree, result.tree(), result.put(), result.removed(), diverged));
         state.tree = result.tree();

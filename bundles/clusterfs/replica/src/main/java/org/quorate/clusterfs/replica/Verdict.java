@@ -28,6 +28,7 @@ import org.quorate.clusterfs.wire.Ancestry;
  * @param minimumVersion to which all members raise the leader's tree
  * @param provenance of the leader's tree at that version
  * @param fenced members whose copy is a fenced history
+ * @param unmerged members that may have changes to replay
  * @param ancestries of the members that sent one
  */
 record Verdict(
@@ -39,6 +40,7 @@ record Verdict(
         long minimumVersion,
         Provenance provenance,
         Set<Member> fenced,
+        Set<Member> unmerged,
         Map<Member, Ancestry> ancestries) {
 
     /** Evaluates what the members have sent, which must include a summary or a readable state. */
@@ -80,6 +82,7 @@ record Verdict(
                 minimum,
                 provenance,
                 fenced,
+                election.unmerged(leader, provenance.fork()),
                 ancestries);
     }
 

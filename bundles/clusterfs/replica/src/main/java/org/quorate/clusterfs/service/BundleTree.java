@@ -184,6 +184,11 @@ public final class BundleTree implements ClusterTree {
     }
 
     @Override
+    public boolean isReplayPending(String path) {
+        return tree.isReplayPending(path);
+    }
+
+    @Override
     public String acknowledgementRule() {
         return tree.acknowledgementRule();
     }

@@ -534,6 +534,11 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     @Override
+    public boolean isReplayPending(String path) {
+        return host.isReplayPending(path);
+    }
+
+    @Override
     public String acknowledgementRule() {
         return host.acknowledgementRule();
     }

@@ -236,6 +236,12 @@ final class ReplicaHost {
         }
     }
 
+    boolean isReplayPending(String path) {
+        try (var _ = guard.enter()) {
+            return replica.isReplayPending(path);
+        }
+    }
+
     Optional<Boolean> checksumMatched() {
         try (var _ = guard.enter()) {
             return replica.checksumMatched();

@@ -19,7 +19,7 @@ import org.quorate.clusterfs.tree.Names;
  * An {@link Ancestry} on the wire, little endian. A list or name starts with its length as u32. Further bytes are ignored.
  * <pre>
  * | origin u32 | fork u64 | ring ends: list of u64 | node name | list of (node name, version u64) | majority: list of u32 | forgotten u64 |
- * | log | behind, fenced, last majority: 3 lists of u32 | its time u32 | list of (node name, time u32) | witnessed: list of u32 |
+ * | log | behind, fenced, unmerged, last majority: 4 lists of u32 | its time u32 | list of (node name, time u32) | witnessed: list of u32 |
  * log: | list of (id u64, after u64, up to u64, replayed u8) |
  * </pre>
  * Release 0.3.0 sends and reads only the first line.
@@ -61,7 +61,12 @@ final class AncestryCodec {
     private static ByteBuffer encode(Provenance provenance, Ancestry.Evidence evidence) {
         var log = encode(provenance.branches());
         var attendance = provenance.attendance();
-        int numbers = Stream.of(attendance.behind(), attendance.fenced(), attendance.majority(), evidence.witnessed())
+        int numbers = Stream.of(
+                        attendance.behind(),
+                        attendance.fenced(),
+                        attendance.unmerged(),
+                        attendance.majority(),
+                        evidence.witnessed())
                 .mapToInt(nodes -> 1 + nodes.size())
                 .sum();
         int times = evidence.fenceSeconds().keySet().stream()
@@ -70,7 +75,7 @@ final class AncestryCodec {
         var out = ByteBuffer.allocate(log.remaining() + (numbers + 2) * Integer.BYTES + times)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(log);
-        Stream.of(attendance.behind(), attendance.fenced(), attendance.majority())
+        Stream.of(attendance.behind(), attendance.fenced(), attendance.unmerged(), attendance.majority())
                 .forEach(nodes -> putNodes(out, nodes));
         out.putInt(attendance.majoritySeconds()).putInt(evidence.fenceSeconds().size());
         new TreeMap<>(evidence.fenceSeconds())
@@ -123,8 +128,9 @@ final class AncestryCodec {
             if (!in.hasRemaining()) {
                 return new Ancestry(provenance, node, fenced, majority, forgotten, null);
             }
-            provenance =
-                    provenance.with(decodeLog(in)).with(new Attendance(nodes(in), nodes(in), nodes(in), in.getInt()));
+            provenance = provenance
+                    .with(decodeLog(in))
+                    .with(new Attendance(nodes(in), nodes(in), nodes(in), nodes(in), in.getInt()));
             var seconds = new HashMap<String, Integer>();
             for (int left = length(in); left > 0; left--) {
                 seconds.put(name(in), in.getInt());

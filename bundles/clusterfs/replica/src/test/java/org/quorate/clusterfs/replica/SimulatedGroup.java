@@ -35,6 +35,7 @@ final class SimulatedGroup {
     private long nanos = 1_000_000_000_000L;
     private long ring;
     private boolean twoNode;
+    private int favouredByDevice;
     private final Set<Integer> forced = new HashSet<>();
     private Map<Integer, Integer> configured = Map.of();
 
@@ -75,6 +76,13 @@ final class SimulatedGroup {
         reconfigure();
     }
 
+    /** Adds a quorum device, which votes for the partition of this node. */
+    SimulatedGroup deviceVotesFor(int id) {
+        favouredByDevice = id;
+        reconfigure();
+        return this;
+    }
+
     SimulatedNode node(int id) {
         return java.util.Objects.requireNonNull(nodes.get(id));
     }
@@ -113,7 +121,15 @@ final class SimulatedGroup {
             nodes.keySet().forEach(id -> cast.put(id, 1));
             cast.keySet().removeIf(id -> !together.contains(node(id)) || !node(id).inGroup);
             int spare = Math.max(0, cast.size() - (twoNode ? 0 : nodes.size() / 2) - 1);
-            node.votes(new RingVotes(quorate, ring, configured, cast, spare));
+            boolean backed = together.stream().anyMatch(other -> other.id == favouredByDevice);
+            node.votes(new RingVotes(
+                    quorate || backed,
+                    ring,
+                    configured,
+                    cast,
+                    spare,
+                    favouredByDevice == 0 ? 0 : 1,
+                    backed ? RingVotes.Device.FOR : RingVotes.Device.OTHER));
             if (node.inGroup) {
                 node.membership(together.stream()
                         .filter(other -> other.inGroup)

@@ -232,4 +232,9 @@ record GuestFiles(ClusterTree tree, String node) {
                         Kind.FAILED, e.getMessage() + "; the change may have been applied, so check the configuration")
                 : guest.error(Kind.CONFLICT, e);
     }
+
+    /** Returns whether this node has yet to replay a change of the guest's file in its own directory, such as a move to this node. */
+    boolean mayReturn(GuestId guest) {
+        return tree.isReplayPending(guest.type().path(node, guest.id()));
+    }
 }

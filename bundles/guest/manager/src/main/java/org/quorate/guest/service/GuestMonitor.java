@@ -122,6 +122,7 @@ final class GuestMonitor {
             // During a migration, both nodes have a process for a moment. Only a process that stays is reported.
             if (activity.isPresent()
                     && !local.contains(guest)
+                    && !host.files().mayReturn(guest)
                     && !host.reservations().isHeld(guest)) {
                 newStrays.add(guest);
                 if (strays.contains(guest)) {

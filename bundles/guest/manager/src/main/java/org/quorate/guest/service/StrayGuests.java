@@ -18,6 +18,7 @@ import org.quorate.guest.GuestException;
 final class StrayGuests {
     private static final Logger LOG = System.getLogger(StrayGuests.class.getName());
     private static final long GATHER_MILLIS = 100;
+    private static final long REPLAY_POLL_MILLIS = 200;
 
     /** During these operations, a guest has a process on two nodes, and the operation itself pauses one. */
     private static final Set<String> MOVES = Set.of("migration", "HA move");
@@ -33,9 +34,13 @@ final class StrayGuests {
 
     /** Schedules {@link #pauseAll}, after a change of the files. Does not block. */
     void changed() {
+        checkAfter(GATHER_MILLIS);
+    }
+
+    private void checkAfter(long millis) {
         try {
             if (scheduled.compareAndSet(false, true)) {
-                var _ = timer.schedule(this::pauseAll, GATHER_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = timer.schedule(this::pauseAll, millis, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException _) {
             // the bundle is stopping
@@ -50,12 +55,12 @@ final class StrayGuests {
             if (!guests.isEmpty()) {
                 host.files().list(host.files().node()).forEach(guests::remove);
             }
-            if (!guests.isEmpty() && new GuestConflicts(host.files().tree()).isMerging()) {
-                changed(); // this node may be about to replay the move of a guest to itself
-                return;
-            }
             for (var guest : guests) {
-                pause(guest);
+                if (host.files().mayReturn(guest)) {
+                    checkAfter(REPLAY_POLL_MILLIS); // the replay can end as a conflict, which changes no guest's file
+                } else {
+                    pause(guest);
+                }
             }
         } catch (GuestException e) {
             LOG.log(Level.WARNING, "cannot check whether the running guests belong to this node: {0}", e.getMessage());

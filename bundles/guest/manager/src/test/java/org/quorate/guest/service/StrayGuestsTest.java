@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AutoClose;
@@ -55,11 +56,21 @@ class StrayGuestsTest {
     }
 
     @Test
-    void waitsForTheEndOfTheMergeOfThisNode() {
+    void waitsForTheReplayOfItsMoveAlsoWithoutQuorum() {
+        moveToN2();
+        node.tree.pendingReplays = List.of("nodes/n1/qemu-server/100.conf");
+        assertThat(isPausedAfterACheck()).isFalse();
+
+        node.tree.pendingReplays = List.of();
+        assertThat(isPausedAfterACheck()).isTrue();
+    }
+
+    @Test
+    void doesNotWaitForTheMergeOfOtherFiles() {
         moveToN2();
         node.tree.phase = () -> "merging the changes that this node made while it was separated";
-        assertThat(isPausedAfterACheck()).isFalse();
-        node.tree.phase = () -> "synced";
+        node.tree.pendingReplays = List.of("nodes/n1/qemu-server/101.conf");
+
         assertThat(isPausedAfterACheck()).isTrue();
     }
 

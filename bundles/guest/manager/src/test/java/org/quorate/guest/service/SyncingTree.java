@@ -16,6 +16,12 @@ final class SyncingTree extends MemoryTree {
     volatile Runnable onSync = () -> {};
 
     volatile List<AbsentNode> absent = List.of();
+    volatile List<String> pendingReplays = List.of();
+
+    @Override
+    public boolean isReplayPending(String path) {
+        return pendingReplays.contains(path);
+    }
 
     @Override
     public List<AbsentNode> absentNodes() {

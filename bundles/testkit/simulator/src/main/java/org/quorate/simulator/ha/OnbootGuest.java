@@ -33,7 +33,9 @@ record OnbootGuest(RingWorld world, NodeProcess process) {
     private void pauseIfStray() {
         process.after(PAUSE_MILLIS, this::pauseIfStray);
         var machine = process.machine;
-        if (!machine.isSeparated() && !isHere() && !world.node(machine).tree().isMerging()) {
+        if (!machine.isSeparated()
+                && !isHere()
+                && !world.node(machine).tree().isReplayPending(ClusterFiles.guestPath(ID, machine.name))) {
             world.takeovers.onbootGuestHasLeft(machine);
             if (machine.services.remove(ID) != null) {
                 world.note(machine + " pauses " + ID + ", which belongs to another node");

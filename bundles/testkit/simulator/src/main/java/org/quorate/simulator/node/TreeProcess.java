@@ -161,6 +161,11 @@ public final class TreeProcess implements CpgListener {
         return replica != null && replica.isMerging();
     }
 
+    /** Returns whether it has yet to replay a change of a path. */
+    public boolean isReplayPending(String path) {
+        return replica != null && replica.isReplayPending(path);
+    }
+
     /** Whether its tree has all that the node ever had, so that the node votes. */
     public boolean mayVote() {
         return votingRight.isComplete();
