@@ -195,8 +195,8 @@ final class Survivorship {
                 ? votes.cast().keySet()
                 : members;
         return votes.isIndispensable(present)
-                // Safe: the nodes that are behind cannot become current without meeting or fencing one of these.
-                || attendance().behind().containsAll(absent)
+                // Safe: unless they are a majority, the nodes that are behind must meet or fence one of these.
+                || (attendance().behind().containsAll(absent) && !votes.isIndispensable(absent))
                 // Safe: the device gives its vote to another partition only after it has rejected or lost this one.
                 || (inOffice && votes.isExclusive(members))
                 || fenced.containsAll(absent);

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Cluster;
@@ -457,6 +458,11 @@ final class SimulatedNode {
         @Override
         public String nodeName() {
             return "n" + id;
+        }
+
+        @Override
+        public OptionalInt switchedOff(Entry record) {
+            return OptionalInt.of(Integer.parseInt(record.name().substring(1)));
         }
 
         @Override

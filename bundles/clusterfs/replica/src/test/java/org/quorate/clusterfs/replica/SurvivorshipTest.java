@@ -121,6 +121,19 @@ class SurvivorshipTest {
                 });
     }
 
+    @Test
+    void aRescuedNodeDoesNotTrustItsRecordAgainstAnAbsentMajority() {
+        var group = rescued(1).settle();
+        List.of(2, 3).forEach(id -> group.node(id).crash());
+        List.of(2, 3).forEach(id -> put(group.settle(), 1, "ha/fenced/n" + id, "{}"));
+        assertThat(absence(group, 1, 2).mayBeAhead()).isFalse();
+
+        group.node(1).crash();
+        group.node(1).start();
+
+        assertThat(absence(group.settle(), 1, 2).mayBeAhead()).isTrue();
+    }
+
     /** Node 2 is the last survivor, and has changed the file. */
     private static SimulatedGroup survived() {
         var group = SimulatedGroup.of(1, 2).configured().deviceVotesFor(2).start();

@@ -33,7 +33,7 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
     private static final int MAX_PLUGIN_POLLS = 60;
     private static final String STORAGE_REMEDY = "make the storage available; the start then continues";
     private static final String NODES_REMEDY =
-            "the start then continues; 'pvenode startall' starts the guests without waiting";
+            "the start then continues; 'pvenode startall' does not wait, and can corrupt the disks of a guest that runs elsewhere";
     private static final Pattern DELAY = Pattern.compile("(?m)^startall-onboot-delay:[ \\t]*([0-9]{1,6})\\s*$");
 
     /** Blocks until the task has been started or is not needed. If the node stops first, its next run continues. */

@@ -122,6 +122,11 @@ final class Fences {
         return devices.nodes().contains(node);
     }
 
+    /** An error in the configuration must not turn a node that has to be fenced into one without a device. */
+    boolean mayHaveDevice(String node) {
+        return hasDevice(node) || !devices.areNodesKnown();
+    }
+
     /** Returns why this node is not unfenced yet; empty if it is, or needs no unfencing. */
     String unfencing() {
         return devices.unfencing();

@@ -172,6 +172,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Returns the nodes that have a fence device. */
         Set<String> nodes();
 
+        /** Returns whether {@link #nodes} is complete. It is not before the fencing service has started, or if its file is invalid. */
+        default boolean areNodesKnown() {
+            return true;
+        }
+
         /** Returns why this node has no access to its storage yet; empty if it needs no unfencing. Does not block. */
         default String unfencing() {
             return "";

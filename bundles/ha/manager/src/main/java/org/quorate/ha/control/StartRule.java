@@ -58,7 +58,7 @@ final class StartRule {
                 && !node.mayBeAhead()
                 && !fences.failure(node.name()).isEmpty()
                 && !host.partition().isForced();
-        return node.unseen() && fences.hasDevice(node.name()) && !excused;
+        return node.unseen() && fences.mayHaveDevice(node.name()) && !excused;
     }
 
     private List<String> awaited() {
@@ -98,7 +98,7 @@ final class StartRule {
         for (var node : partition.nodes()) {
             if (partition.quorate()
                     && !node.member()
-                    && fences.hasDevice(node.name())
+                    && fences.mayHaveDevice(node.name())
                     && (wanted.contains(node.name()) || forServices.contains(node.name()))) {
                 victims.add(node);
             }

@@ -1,10 +1,12 @@
 package org.quorate.ha.service;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,13 @@ final class FenceDevices implements Ports.Devices {
      * stopped.
      */
     private volatile @Nullable Fencing reader;
+
+    private final BooleanSupplier hasConfiguration;
+
+    /** @param hasConfiguration whether {@code fence.cfg} exists */
+    FenceDevices(BooleanSupplier hasConfiguration) {
+        this.hasConfiguration = hasConfiguration;
+    }
 
     void add(Fencing fencing) {
         services.add(fencing, fencing, Map.of(TYPE, TYPE));
@@ -132,13 +141,20 @@ final class FenceDevices implements Ports.Devices {
 
     @Override
     public Set<String> nodes() {
+        return paths().orElse(List.of()).stream().map(FencePath::node).collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean areNodesKnown() {
+        return paths().isPresent() || !hasConfiguration.getAsBoolean();
+    }
+
+    private Optional<List<FencePath>> paths() {
         var fencing = reader;
         try {
-            return fencing == null
-                    ? Set.of()
-                    : fencing.paths().stream().map(FencePath::node).collect(Collectors.toSet());
+            return fencing == null ? Optional.empty() : Optional.of(fencing.paths());
         } catch (FenceRefusedException _) {
-            return Set.of(); // none that can be used
+            return Optional.empty(); // an attempt to fence reports the error
         }
     }
 

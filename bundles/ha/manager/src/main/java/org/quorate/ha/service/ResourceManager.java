@@ -175,7 +175,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     private final SynchronousBundleListener stopListener = this::bundleChanged;
     private final Runtimes runtimes;
     private final OptionCheck options;
-    private final FenceDevices devices = new FenceDevices();
+    private final FenceDevices devices;
     private final Providers<WatchdogProvider> watchdogProviders = SelectedWatchdog.providers();
     private final Optional<SelectedWatchdog> watchdogDevice;
     private final Handover handover;
@@ -214,6 +214,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         this.context = context;
         this.self = identity.name();
         this.files = new HaFiles(tree);
+        this.devices = new FenceDevices(() -> tree.has("ha/fence.cfg"));
         var timeout = Duration.ofSeconds(config.timeout_seconds());
         var memory = new ProcessMemory(self);
         this.runtimes = new Runtimes(

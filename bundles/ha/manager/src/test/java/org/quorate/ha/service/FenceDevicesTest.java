@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.fence.Fencing;
 
 class FenceDevicesTest {
-    private final FenceDevices devices = new FenceDevices();
+    private final FenceDevices devices = new FenceDevices(() -> true);
     private final List<String> calls = new ArrayList<>();
 
     private Fencing fencing(String name) {
@@ -30,5 +30,11 @@ class FenceDevicesTest {
         devices.add(fencing("v2"));
         devices.selfFenced("n3", 8);
         assertThat(calls).containsExactly("v1 selfFenced n2", "v2 selfFenced n3");
+    }
+
+    @Test
+    void theDevicesAreUnknownBeforeTheServiceHasStartedUnlessThereIsNoFile() {
+        assertThat(devices.areNodesKnown()).isFalse();
+        assertThat(new FenceDevices(() -> false).areNodesKnown()).isTrue();
     }
 }

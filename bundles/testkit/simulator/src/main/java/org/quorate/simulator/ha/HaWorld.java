@@ -28,6 +28,9 @@ public abstract sealed class HaWorld permits RingWorld, IdealWorld {
     /** Creates the resource agents of a process. Set before the run. */
     Function<NodeProcess, Ports.Agents> runtimes = process -> new SimulatedAgents(this, process);
 
+    /** Whether {@code fence.cfg} has an error, so that no device can be used. */
+    boolean hasInvalidFenceFile;
+
     private long numbers;
 
     HaWorld(NodeProcess.Options options, long seed) {

@@ -49,6 +49,7 @@ final class RingWorld extends HaWorld {
     final BlockedCalls blockedCalls = new BlockedCalls(this);
     final QuorumDevice device;
     final Takeovers takeovers = new Takeovers(this);
+
     final HaChecks checks = new HaChecks(this);
     final HaProgress progress = new HaProgress(this);
 

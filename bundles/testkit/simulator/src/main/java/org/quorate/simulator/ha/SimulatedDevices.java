@@ -45,9 +45,14 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
 
     @Override
     public Set<String> nodes() {
-        return !world.options.devices()
+        return !world.options.devices() || !areNodesKnown()
                 ? Set.of()
                 : world.machines.stream().map(machine -> machine.name).collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean areNodesKnown() {
+        return !world.hasInvalidFenceFile;
     }
 
     @Override

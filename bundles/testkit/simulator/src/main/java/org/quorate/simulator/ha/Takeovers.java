@@ -63,10 +63,21 @@ final class Takeovers {
         });
     }
 
-    /** Returns whether one of these machines has missed its own takeover, and had no working fence device to make up for that. */
+    /**
+     * Returns whether one of these machines has missed its takeover by the partition of another, and had no working fence device to make up
+     * for that. Forced quorum is no excuse, because the operator must then acknowledge the absent nodes.
+     */
     boolean excuses(List<Machine> hosts) {
         return hosts.stream()
-                .anyMatch(host -> !unnoticed.getOrDefault(host, Set.of()).isEmpty()
+                .anyMatch(host -> hosts.stream().anyMatch(other -> hasMissed(host, other))
+                        && !world.cluster.judge().isForcedMinority(world.node(host))
                         && (!world.options.devices() || host.fencingFailedInBoot == host.boot()));
+    }
+
+    private boolean hasMissed(Machine host, Machine other) {
+        var takers = unnoticed.getOrDefault(host, Set.of());
+        return other != host
+                && (takers.contains(other.id)
+                        || world.node(other).members().stream().anyMatch(takers::contains));
     }
 }

@@ -73,7 +73,7 @@ public final class Judge {
         this.merges = new MinorityWritesAreMerged(this);
         this.deletions = new DeletionsLast(this, world, writes);
         this.releases = new ReleasesLast(this, world);
-        this.diverged = world.setting().isTwoNode() || world.setting().rules() == Setting.Rules.QUORUM_DEVICE;
+        this.diverged = world.setting().isTwoNode();
     }
 
     /** Whether a frame must change nothing at a node, as it is of an older ring or of somebody outside. */
@@ -219,6 +219,9 @@ public final class Judge {
     /** A replica has made a change, or refused it. */
     public void made(SimulatedNode node, ReplicaEffect.Made made) {
         if (!liars) {
+            diverged = diverged
+                    || (world.setting().rules() == Setting.Rules.QUORUM_DEVICE
+                            && node.tree().mayBeBehind());
             if (made.applied().error() == null) {
                 quorum.made(node);
                 replicas.made(node, made.applied());

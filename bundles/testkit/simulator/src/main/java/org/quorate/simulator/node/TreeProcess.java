@@ -18,6 +18,7 @@ import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Merge;
 import org.quorate.clusterfs.merge.Replay;
+import org.quorate.clusterfs.replica.Absence;
 import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
@@ -159,6 +160,14 @@ public final class TreeProcess implements CpgListener {
     /** Returns whether it is replaying changes of a replaced copy. */
     public boolean isMerging() {
         return replica != null && replica.isMerging();
+    }
+
+    /** Returns whether the replica itself allows that another node has a newer copy. */
+    public boolean mayBeBehind() {
+        return replica == null
+                || replica.absences()
+                        .map(all -> all.stream().anyMatch(Absence::mayBeAhead))
+                        .orElse(true);
     }
 
     /** Returns whether it has yet to replay a change of a path. */

@@ -154,6 +154,28 @@ class BootOrderTest {
         assertThat(world.checks.allServicesRun()).isTrue();
     }
 
+    @Test
+    void aMajorityWaitsForARescuedNodeWhileTheFenceFileIsInvalid() {
+        var world = running(Layout.MAJORITY, 3);
+        var n1 = world.machine("n1");
+        var others = world.machines.subList(1, 3);
+        others.forEach(machine -> machine.powerOff("power loss"));
+        settle(world);
+        world.forceQuorum(n1);
+        settle(world);
+
+        world.hasInvalidFenceFile = true;
+        n1.segment = 1;
+        others.forEach(Machine::powerOn);
+        settle(world);
+        assertThat(others).allSatisfy(machine -> assertThat(machine.services).isEmpty());
+
+        world.hasInvalidFenceFile = false;
+        settle(world);
+        assertThat(n1.services).isEmpty();
+        assertThat(world.checks.allServicesRun()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyKeepActivePreventsANodeThatBootsWithoutItsLinkFromTakingTheVote(boolean keepsActive) {
