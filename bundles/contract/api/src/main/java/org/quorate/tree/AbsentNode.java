@@ -6,7 +6,7 @@ package org.quorate.tree;
  *
  * @param mayBeAhead whether the node may have a newer copy. It has none if this partition is a majority or the last survivor, or after
  *     the node was fenced or acknowledged.
- * @param unseen whether this partition has neither met the node nor seen it fenced since its cold start. An operator may have forced
+ * @param unseen whether no member has met the node or seen it fenced since that member started. An operator may have forced
  *     quorum on that node in the meantime.
  * @param fenced whether the node was fenced or acknowledged after it had last used this copy
  */

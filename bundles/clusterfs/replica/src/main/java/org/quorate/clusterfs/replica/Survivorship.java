@@ -2,8 +2,10 @@ package org.quorate.clusterfs.replica;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,8 +27,11 @@ final class Survivorship {
     private final Durability durability;
     private final Identity identity;
 
-    /** The nodes that cannot have taken over unnoticed, because they would have had to fence a process that is still running. */
+    /** The nodes that this process has met or seen fenced. They cannot have taken over since, because they would have had to fence it. */
     private final Set<Integer> witnessed = new HashSet<>();
+
+    /** The same for the members of the last round. It is not adopted, because this node may have been fenced before it met them. */
+    private final Map<Member, Set<Integer>> witnessedByMembers = new HashMap<>();
 
     /** The nodes that were fenced while this partition has been quorate. */
     private final Set<Integer> fenced = new HashSet<>();
@@ -70,7 +75,7 @@ final class Survivorship {
         return witnessed;
     }
 
-    /** Adopts what the members of a round have witnessed. */
+    /** Takes in what a round has shown about its members and the absent nodes. */
     void met(StateRound round, Verdict verdict) {
         // Older members cannot say whether they have just started, and do not wait for unseen nodes themselves.
         withOlderMember = !round.olderMembers().isEmpty();
@@ -84,10 +89,11 @@ final class Survivorship {
         if (verdict.provenance().fork() != 0 && !verdict.synced().contains(state.self)) {
             verdict.synced().forEach(winner -> unmerged.add(winner.nodeId())); // until this node has adopted their copy
         }
-        for (var ancestry : verdict.ancestries().values()) {
-            var evidence = ancestry.evidence();
+        witnessedByMembers.clear();
+        for (var member : verdict.ancestries().entrySet()) {
+            var evidence = member.getValue().evidence();
             withOlderMember |= evidence == null;
-            witnessed.addAll(evidence == null ? Set.of() : evidence.witnessed());
+            witnessedByMembers.put(member.getKey(), evidence == null ? Set.of() : evidence.witnessed());
         }
     }
 
@@ -215,11 +221,19 @@ final class Survivorship {
                 .map(id -> new Absence(
                         id,
                         attendance().unmerged().contains(id) || (!current && !fenced.contains(id)),
-                        !witnessed.contains(id),
+                        !isSeen(id),
                         attendance().fenced().contains(id)));
         return Stream.concat(merging, missing)
                 .sorted(Comparator.comparing(Absence::nodeId, Integer::compareUnsigned))
                 .toList();
+    }
+
+    private boolean isSeen(int node) {
+        return witnessed.contains(node)
+                || state.members.stream()
+                        .anyMatch(member -> witnessedByMembers
+                                .getOrDefault(member, Set.of())
+                                .contains(node));
     }
 
     private Set<Integer> members() {

@@ -25,7 +25,7 @@ public record Ancestry(
      * What a member knows about absent nodes.
      *
      * @param fenceSeconds when each of the fencing records was written; since the epoch, unsigned
-     * @param witnessed ids of the nodes that the member's process has met or seen fenced, or has learned that of
+     * @param witnessed ids of the nodes that the member's process has met or seen fenced
      */
     public record Evidence(Map<String, Integer> fenceSeconds, Set<Integer> witnessed) {
         /** Keeps copies of the collections. */

@@ -134,6 +134,20 @@ class SurvivorshipTest {
         assertThat(absence(group.settle(), 1, 2).mayBeAhead()).isTrue();
     }
 
+    /** Node 1 could have fenced the witness, after an acknowledgement of node 2 from the time before that node booted. */
+    @Test
+    void aNodeIsSeenOnlyWhileTheProcessThatHasMetItIsAMember() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        List.of(1, 2).forEach(id -> group.node(id).crash());
+        group.node(2).start();
+        assertThat(absence(group.settle(), 2, 1).unseen()).isFalse();
+
+        group.node(3).crash();
+        assertThat(absence(group.settle(), 2, 1).unseen()).isTrue();
+        group.node(3).start();
+        assertThat(absence(group.settle(), 3, 1).unseen()).isTrue();
+    }
+
     /** Node 2 is the last survivor, and has changed the file. */
     private static SimulatedGroup survived() {
         var group = SimulatedGroup.of(1, 2).configured().deviceVotesFor(2).start();
