@@ -14,7 +14,8 @@ import org.quorate.clusterfs.wire.Ancestry;
 
 /**
  * Ranks the members' copies. The winner has the best {@linkplain Origin origin}; among those, it is not fenced; among those, it is not
- * behind a last survivor; among those, it has the highest version. Unless every member has sent its ancestry, only the version counts. See {@code docs/design/majority.md}.
+ * behind a last survivor; among those, it has the highest version. Unless every member has sent its ancestry, only the version counts.
+ * See {@code docs/design/majority.md}.
  *
  * @param summaries of at least one member
  */

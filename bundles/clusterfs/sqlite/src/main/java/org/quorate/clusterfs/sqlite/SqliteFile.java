@@ -300,8 +300,7 @@ final class SqliteFile implements AutoCloseable {
                 }
             }
             if (force && (version == null || version.equals(next))) {
-                // SQLite omits the fsync if no page has changed, but earlier commits may need it. This marks page 1 as
-                // changed.
+                // Earlier commits may need the fsync, which SQLite omits if no page has changed. This changes page 1.
                 execute("PRAGMA user_version = 0");
                 checkpoints.written(0, 0);
             }
