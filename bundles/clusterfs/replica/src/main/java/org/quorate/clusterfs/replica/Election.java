@@ -136,9 +136,19 @@ record Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> 
         int fenced = recordSeconds(other, victim);
         var attendance = provenance(victim).attendance();
         return (excludes(attendance.majority(), other) && isLater(attendance.majoritySeconds(), fenced))
+                || hasFencedAnAuthor(victim, other, fenced)
                 || holders(other).stream()
                         .anyMatch(holder ->
                                 newRecord(victim, holder) > 0 && isLater(recordSeconds(victim, holder), fenced));
+    }
+
+    /** The other copy may have been passed on by its authors. Any node that its branch has not fenced may be one of them. */
+    private boolean hasFencedAnAuthor(Member victim, Member other, int afterSeconds) {
+        var theirs = ancestry(other);
+        return Objects.requireNonNull(ancestry(victim).evidence()).fenceSeconds().entrySet().stream()
+                .anyMatch(record -> isLater(record.getValue(), afterSeconds)
+                        && theirs.fenceRecords().getOrDefault(record.getKey(), 0L)
+                                <= theirs.provenance().fork());
     }
 
     /** All members must reach the same verdict, so a member of release 0.3.0 makes all ignore what it does not read. */

@@ -145,4 +145,29 @@ class FencedHistoryTest {
                 .containsKeys("of-the-majority", "of-the-rescue")
                 .containsEntry("ha/manager_status", "new");
     }
+
+    @Test
+    void aRecordIsOutdatedAlsoInTheCopyOfANodeThatHasAdoptedItFromItsAuthor() {
+        var group = SimulatedGroup.of(1, 2, 3, 4).configured().start();
+        put(group, 1, "file", "base");
+        group.parts(0, 1, 2, 3);
+        group.forceQuorum(1);
+        for (int victim = 2; victim <= 4; victim++) {
+            fence(group, 1, victim);
+        }
+        put(group, 1, "file", "earlier");
+        group.pass(10).node(2).start();
+        group.forceQuorum(2);
+        fence(group, 2, 1);
+        put(group, 2, "file", "later");
+        group.forceQuorum();
+
+        group.parts(0, 1, 2, 0);
+        group.node(1).start();
+        group.node(4).start();
+        group.settle().parts(0, 0, 2, 3);
+        group.settle();
+
+        assertThat(files(heal(group))).containsEntry("file", "later");
+    }
 }

@@ -101,7 +101,8 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     void prove(Machine victim, long version, String how, Writes.Done done) {
         var proof = new Ports.Proof(process.machine.name, version, how.equals(BY_WATCHDOG));
         process.store.record(victim.name, proof, error -> {
-            if (error.isEmpty()) {
+            if (error.isEmpty()
+                    || proof(victim.name).filter(proof::equals).isPresent()) { // a slow disk causes a timeout
                 world.proved(victim, process.machine, how);
             }
             done.accept(error);
