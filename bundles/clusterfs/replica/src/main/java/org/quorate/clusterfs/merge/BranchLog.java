@@ -88,6 +88,11 @@ public record BranchLog(List<Segment> segments) {
         return segments.stream().anyMatch(segment -> segment.id == id);
     }
 
+    /** Returns the end of the segment with this id; 0 if there is none. */
+    long endOf(long id) {
+        return ends(_ -> true).getOrDefault(id, 0L);
+    }
+
     /** Returns what another copy gains when this copy's changes have been replayed into it. */
     BranchLog replayedInto(BranchLog other) {
         var ends = other.ends(_ -> true);

@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.merge;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -33,6 +34,30 @@ public record Merge(
     /** Returns the entry for the log that shows that a node has completed this merge. */
     public BranchLog.Segment receipt(int node) {
         return new BranchLog.Segment(BranchLog.id(id, node), 0, 1, true);
+    }
+
+    /** Returns the entry for the log that shows that a node has replayed the edits up to that of a path. */
+    public BranchLog.Segment progress(int node, String path) {
+        int count = edits.stream().map(Edit::path).toList().lastIndexOf(path) + 1;
+        return new BranchLog.Segment(BranchLog.id(id, node, "progress"), 0, count, true);
+    }
+
+    /**
+     * Returns this merge for a copy that may have a part of it. What was written before is its own base, so a later change by another writer
+     * becomes a conflict instead of being undone. Deletions stay as they are, because one may be waiting for a later edit.
+     */
+    public Merge resumedIn(BranchLog log, int node) {
+        long done = log.endOf(progress(node, "").id());
+        var resumed = new ArrayList<>(edits);
+        var newBases = new HashMap<>(bases);
+        for (int i = 0; i < Math.min(done, edits.size()); i++) {
+            var edit = edits.get(i);
+            if (edit.wanted().exists()) {
+                resumed.set(i, new Edit(edit.path(), edit.wanted().fingerprint(), edit.wanted()));
+                newBases.replace(edit.path(), edit.wanted());
+            }
+        }
+        return new Merge(id, resumed, conflicts, newBases, branches);
     }
 
     /** Returns this merge with other branches. */

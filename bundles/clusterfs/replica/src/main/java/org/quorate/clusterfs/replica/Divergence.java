@@ -234,6 +234,13 @@ final class Divergence {
                 effects);
     }
 
+    /** Tells the members that the oldest merge has got as far as a path. The message follows that change, so only copies with it record it. */
+    void replayedUpTo(String path, Effects effects) {
+        var progress = lineage.merges().getFirst().progress(state.self.nodeId(), path);
+        effects.add(new ReplicaEffect.Send(
+                new Frame.Merged(effects.now().seconds(), state.epoch, BranchLog.EMPTY.with(progress))));
+    }
+
     /** The other members must store these branches too, because this node may be restored from an image that lacks them. */
     private Lineage announced(Lineage next, BranchLog replayed, Effects effects) {
         if (replayed.segments().isEmpty()) {

@@ -38,6 +38,9 @@ final class Merger {
     /** The edits that write the record of the conflicts, once all others are done. */
     private @Nullable Merge record;
 
+    /** The last step of the current batch. */
+    private Replay.@Nullable Step lastStep;
+
     private long batches;
     private boolean waiting;
 
@@ -63,8 +66,10 @@ final class Merger {
         while (!waiting && isPending()) {
             var name = "%x-%x-%x-%x"
                     .formatted(self.nodeId(), self.pid(), effects.now().seconds(), ++batches);
-            var merge =
-                    current != null ? current : divergence.lineage().merges().getFirst();
+            var lineage = divergence.lineage();
+            var merge = current != null
+                    ? current
+                    : lineage.merges().getFirst().resumedIn(lineage.provenance().branches(), self.nodeId());
             var batch = Replay.next(merge, tree, name);
             merge = batch.merge();
             current = merge;
@@ -76,6 +81,7 @@ final class Merger {
                 record = batch.merge();
             } else {
                 batch.steps().forEach(step -> step.changes().forEach(change -> sent.put(change, step)));
+                lastStep = batch.steps().isEmpty() ? null : batch.steps().getLast();
             }
             if (batch.steps().isEmpty()) {
                 finish(merge, effects);
@@ -104,6 +110,9 @@ final class Merger {
         }
         if (change.equals(step.changes().getLast())) {
             applied.add(step.path());
+            if (step.equals(lastStep)) {
+                divergence.replayedUpTo(step.path(), effects);
+            }
         }
         var expected = step.replaces().get(change);
         if (expected == null) {
@@ -124,14 +133,14 @@ final class Merger {
         record = null;
     }
 
-    /** Takes the outcome of a batch. The next plan finds out which changes of a failed batch were applied. */
-    void completed(long batch, boolean acknowledged) {
+    /** Takes the end of a batch. A step that was applied is not repeated even if it has timed out, because others may have undone it. */
+    void completed(long batch) {
         if (!waiting || batch != batches) {
             return;
         }
         waiting = false;
         var merge = current;
-        if (merge != null && acknowledged) {
+        if (merge != null) {
             current = merge.with(merge.edits().stream()
                     .filter(edit -> !applied.contains(edit.path()))
                     .toList());

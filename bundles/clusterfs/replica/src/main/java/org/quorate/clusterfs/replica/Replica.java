@@ -187,7 +187,7 @@ public final class Replica {
             case ReplicaEvent.Expelled(var why) -> expelled(why, effects);
             case ReplicaEvent.Counted(var count) -> synchronization.counted(count, effects);
             case ReplicaEvent.TimerExpired(var timer, long token) -> expired(timer, token, effects);
-            case ReplicaEvent.Resubmitted(long batch, boolean acknowledged) -> merger.completed(batch, acknowledged);
+            case ReplicaEvent.Resubmitted(long batch) -> merger.completed(batch);
             case ReplicaEvent.Flushed(var checkpoint) -> durability.flushed(checkpoint, effects);
         }
         if (isMerging()) {

@@ -20,12 +20,8 @@ public sealed interface ReplicaEvent {
     /** The vote tally has changed. */
     record Counted(RingVotes votes) implements ReplicaEvent {}
 
-    /**
-     * All requests of a {@link ReplicaEffect.Resubmit} have ended.
-     *
-     * @param acknowledged false if one of them failed
-     */
-    record Resubmitted(long batch, boolean acknowledged) implements ReplicaEvent {}
+    /** All requests of a {@link ReplicaEffect.Resubmit} have ended, with or without success. */
+    record Resubmitted(long batch) implements ReplicaEvent {}
 
     /** Everything before a {@link ReplicaEffect.Flush} is on disk. */
     record Flushed(Checkpoint checkpoint) implements ReplicaEvent {}

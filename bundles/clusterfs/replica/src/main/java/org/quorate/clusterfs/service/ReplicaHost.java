@@ -586,8 +586,8 @@ final class ReplicaHost {
     private void resubmit(Session of, long batch, List<Replay.Step> steps) {
         resubmission.submit(
                 steps,
-                acknowledged -> background.later(
-                        acknowledged ? 0 : 1, () -> on(of, new ReplicaEvent.Resubmitted(batch, acknowledged))));
+                acknowledged ->
+                        background.later(acknowledged ? 0 : 1, () -> on(of, new ReplicaEvent.Resubmitted(batch))));
     }
 
     private void checkCapacity(Tree of) {

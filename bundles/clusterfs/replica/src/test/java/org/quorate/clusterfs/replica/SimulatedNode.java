@@ -283,7 +283,7 @@ final class SimulatedNode {
 
     private void reportBatch() {
         if (!batch.isEmpty() && batch.stream().allMatch(request -> request.done)) {
-            inbox.add(new ReplicaEvent.Resubmitted(batchNumber, batch.stream().allMatch(Asked::acknowledged)));
+            inbox.add(new ReplicaEvent.Resubmitted(batchNumber));
             batch.clear();
         }
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.tree.Change.Delete;
 import org.quorate.clusterfs.tree.Change.Mkdir;
 
 /** What a partition knows about the copies of absent nodes, and which copy wins by that knowledge. */
@@ -187,5 +188,20 @@ class SurvivorshipTest {
 
         assertThat(files(tree)).containsEntry("file", "later");
         assertThat(kept(tree)).isEmpty();
+    }
+
+    @Test
+    void aResumedMergeDoesNotReplayWhatWasDeletedInTheMeantime() {
+        var group = rescued(1).settle();
+        group.parts(0, 0, 0);
+        group.node(1).stalled = true; // so its replay is never acknowledged
+        assertThat(hasWork(group.settle(), 2)).isTrue();
+        group.forceQuorum(); // a merge ends forced quorum
+        group.parts(0, 1, 1);
+        apply(group.settle(), 2, new Delete(WORK));
+
+        group.node(1).stalled = false;
+
+        assertThat(heal(group).find(WORK)).isNull();
     }
 }

@@ -100,4 +100,7 @@ public abstract sealed class HaWorld permits RingWorld, IdealWorld {
 
     /** Adds a detail to the transcript, if there is one. */
     void note(String text) {}
+
+    /** Notes that a node is about to record that a machine is off. */
+    void knownToBeOff(Machine victim) {}
 }

@@ -238,6 +238,11 @@ final class RingWorld extends HaWorld {
     }
 
     @Override
+    void knownToBeOff(Machine victim) {
+        takeovers.onbootGuestHasLeft(victim);
+    }
+
+    @Override
     void processEnded(Machine machine) {
         node(machine).crash();
     }

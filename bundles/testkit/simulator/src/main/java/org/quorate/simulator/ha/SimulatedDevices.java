@@ -100,9 +100,11 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
 
     void prove(Machine victim, long version, String how, Writes.Done done) {
         var proof = new Ports.Proof(process.machine.name, version, how.equals(BY_WATCHDOG));
+        if (!proof.byWatchdog()) {
+            world.knownToBeOff(victim); // the record takes effect before it is acknowledged
+        }
         process.store.record(victim.name, proof, error -> {
-            if (error.isEmpty()
-                    || proof(victim.name).filter(proof::equals).isPresent()) { // a slow disk causes a timeout
+            if (error.isEmpty()) {
                 world.proved(victim, process.machine, how);
             }
             done.accept(error);

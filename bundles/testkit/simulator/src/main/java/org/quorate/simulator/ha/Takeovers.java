@@ -26,7 +26,6 @@ final class Takeovers {
     }
 
     void fenced(Machine victim, Machine by) {
-        owner = owner.filter(machine -> machine != victim);
         var partition = world.node(by).members();
         if (2 * partition.size() <= world.machines.size()) {
             unnoticed.computeIfAbsent(victim, _ -> new HashSet<>()).addAll(partition);
@@ -49,7 +48,7 @@ final class Takeovers {
         return owner;
     }
 
-    /** Notes that a machine knows that the guest is no longer its own, after a move or a merge. */
+    /** Notes that a machine was fenced, or knows after a move or a merge that the guest is no longer its own. */
     void onbootGuestHasLeft(Machine machine) {
         owner = owner.filter(last -> last != machine);
     }

@@ -23,12 +23,7 @@ final class DeletionsLast {
     private final Map<String, Deletion> deleted = new TreeMap<>();
 
     /** A deletion, with the nodes that have stored it and whose disks have not been replaced since. */
-    private record Deletion(long version, Set<SimulatedNode> holders) {
-        /** A node that lags applies the original creation after a majority has stored the deletion. */
-        boolean follows(long other) {
-            return Tree.ring(other) == Tree.ring(version) && other < version;
-        }
-    }
+    private record Deletion(long version, Set<SimulatedNode> holders) {}
 
     DeletionsLast(Judge judge, World world, AcknowledgedSurvives writes) {
         this.judge = judge;
@@ -60,7 +55,8 @@ final class DeletionsLast {
     void made(Applied applied) {
         for (var entry : applied.put()) {
             var deletion = deleted.get(entry.path());
-            if (deletion != null && !deletion.follows(applied.after().version())) {
+            // A node that lags, or a minority, has not had the deletion yet. The entry must not spread from there.
+            if (deletion != null && applied.after().version() > deletion.version()) {
                 checkDeleted(entry.path());
             }
         }

@@ -413,13 +413,13 @@ public final class TreeProcess implements CpgListener {
 
     private void resubmit(long batch, List<Replay.Step> steps) {
         var changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
-        var results = new ArrayList<Boolean>();
+        var ended = new ArrayList<Request>();
         for (var change : changes) {
             var request = new Request(change, -1, -1, node.now(), node.now() + DEADLINE_NANOS);
-            request.whenEnded(success -> {
-                results.add(success);
-                if (results.size() == changes.size()) {
-                    later(() -> on(new ReplicaEvent.Resubmitted(batch, !results.contains(false))));
+            request.whenEnded(_ -> {
+                ended.add(request);
+                if (ended.size() == changes.size()) {
+                    later(() -> on(new ReplicaEvent.Resubmitted(batch)));
                 }
             });
             submit(request);
