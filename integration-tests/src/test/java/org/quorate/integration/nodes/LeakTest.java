@@ -1,7 +1,5 @@
 package org.quorate.integration.nodes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.example.leaks.Forgetful;
 import com.example.leaks.LeakProbe;
 import com.example.rest.FaultyResource;
@@ -45,8 +43,9 @@ class LeakTest extends LeakChecks {
         }
         Files.delete(jar);
         Await.until("the lock is released", () -> !run("tree:locks").contains("forgotten"));
-        assertThat(log())
-                .contains("releasing the lock priv/lock/forgotten, because bundle com.example.forgetful has stopped");
+        Await.match(
+                "releasing the lock priv/lock/forgotten, because bundle com.example.forgetful has stopped",
+                LeakTest::log);
         awaitReturnTo(before);
     }
 

@@ -69,7 +69,7 @@ interface CloneCases {
         var hardware = clone.run("cat /sys/class/net/eth1/address").strip();
         n2.await("pvecm explain", PROBLEM + ".*" + hardware + ".*switch");
         assertThat(n2.run("journalctl -b -u quorate")).contains(PROBLEM);
-        assertThat(site().node(1).attempt("quorate doctor").output()).contains(PROBLEM, hardware);
+        site().node(1).await("quorate doctor || true", PROBLEM + ".*" + hardware);
         assertThatItIsOut(clone);
         site().awaitHealthy();
     }

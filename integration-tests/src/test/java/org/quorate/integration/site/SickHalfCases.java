@@ -25,7 +25,7 @@ interface SickHalfCases {
         healthy.await("seq 500 >/etc/pve/large && echo written", "^written");
         assertThat(site().qnetdHost().run(ActivePartitionCases.VOTES)).isEqualTo(healthyId + ": ACK\n");
         assertThat(healthy.run("pvecm explain")).contains(problem);
-        assertThat(healthy.attempt("quorate doctor").output()).contains(problem);
+        healthy.await("quorate doctor", problem); // the checks run every 2 s
         healthy.await("journalctl -u quorate", problem);
         sick.await("pvecm explain || true", "^(?!.*pvecm expected)Not quorate.*" + problem);
 
