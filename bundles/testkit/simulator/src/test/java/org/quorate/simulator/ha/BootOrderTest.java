@@ -136,15 +136,21 @@ class BootOrderTest {
         assertThat(n1.process().orElseThrow().store.has(Client.path(0))).isTrue();
     }
 
+    /** n2 and n3 fail, and the operator forces quorum on n1. */
+    private static RingWorld afterRescue() {
+        var world = running(Layout.MAJORITY, 3);
+        world.machines.subList(1, 3).forEach(machine -> machine.powerOff("power loss"));
+        settle(world);
+        world.forceQuorum(world.machine("n1"));
+        settle(world);
+        return world;
+    }
+
     @Test
     void aMajorityFencesARescuedNodeThatItCannotReach() {
-        var world = running(Layout.MAJORITY, 3);
+        var world = afterRescue();
         var n1 = world.machine("n1");
         var others = world.machines.subList(1, 3);
-        others.forEach(machine -> machine.powerOff("power loss"));
-        settle(world);
-        world.forceQuorum(n1);
-        settle(world);
         assertThat(n1.services).containsKeys("sim:a", "sim:b", "sim:c");
 
         n1.segment = 1;
@@ -156,13 +162,9 @@ class BootOrderTest {
 
     @Test
     void aMajorityWaitsForARescuedNodeWhileTheFenceFileIsInvalid() {
-        var world = running(Layout.MAJORITY, 3);
+        var world = afterRescue();
         var n1 = world.machine("n1");
         var others = world.machines.subList(1, 3);
-        others.forEach(machine -> machine.powerOff("power loss"));
-        settle(world);
-        world.forceQuorum(n1);
-        settle(world);
 
         world.hasInvalidFenceFile = true;
         n1.segment = 1;
