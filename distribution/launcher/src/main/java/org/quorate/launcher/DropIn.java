@@ -1,5 +1,7 @@
 package org.quorate.launcher;
 
+import org.quorate.node.lifecycle.NodeLifecycle;
+
 /**
  * How a node works with programs that were written for corosync and pmxcfs.
  *
@@ -11,12 +13,13 @@ public record DropIn(boolean ipc, boolean passive, boolean proxmox) {
     /** No sockets, and the node manages everything itself. */
     public static final DropIn NONE = new DropIn(false, false, false);
 
-    /** The system property from which bundles learn of {@code --passive}. */
-    static final String PASSIVE_PROPERTY = "quorate.passive";
-
-    /** The same for {@code --proxmox}. */
-    static final String PROXMOX_PROPERTY = "quorate.proxmox";
-
-    /** The system property with corosync's state directory, which is a sibling of the database's directory. */
-    static final String RING_STATE_PROPERTY = "quorate.ring.state";
+    /** Returns the mode for the bundles. */
+    NodeLifecycle.Mode mode() {
+        if (proxmox
+                || Boolean.getBoolean(
+                        "quorate.proxmox")) { // the JVM option selects the mode without the paths of a host
+            return NodeLifecycle.Mode.PROXMOX;
+        }
+        return passive ? NodeLifecycle.Mode.PASSIVE : NodeLifecycle.Mode.ACTIVE;
+    }
 }

@@ -5,14 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
-import org.quorate.node.demand.NodeFeatures;
-import org.quorate.node.demand.NodeStart;
+import org.quorate.node.lifecycle.NodeLifecycle;
+import org.quorate.node.lifecycle.NodeLifecycle.Omissions;
 import org.quorate.node.runtime.feature.FeatureBundles;
 import org.quorate.node.runtime.feature.FeatureException;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
@@ -23,9 +25,13 @@ import org.quorate.node.runtime.feature.FeatureSelection;
 final class FeatureBoot {
     private static final Logger LOG = Logger.getLogger(FeatureBoot.class.getName());
 
+    /** Must precede Declarative Services, to which it relays the configurations. */
+    private static final String RUNTIME = "org.quorate.node.runtime";
+
     private final NodeOptions options;
     private final FeatureBundles bundles;
     private final PluginBoot plugins;
+    private final NodeLifecycle lifecycle = NodeLifecycle.current();
 
     FeatureBoot(BundleContext context, NodeOptions options) {
         this.options = options;
@@ -37,9 +43,11 @@ final class FeatureBoot {
     void start(FeatureSelection selection) throws FeatureException, BundleException {
         var features = selection.enabled();
         FeatureBundles.setRunning(features);
+        var obstacles = new HashMap<String, String>();
         for (var name : selection.index().features().keySet()) {
-            selection.obstacle(name).ifPresent(reason -> System.setProperty(NodeFeatures.OBSTACLE + name, reason));
+            selection.obstacle(name).ifPresent(reason -> obstacles.put(name, reason));
         }
+        lifecycle.setOmissions(new Omissions(obstacles, Set.of()));
         LOG.info("features: " + String.join(", ", features));
         FeatureBundles.slowTransfers(features).ifPresent(LOG::warning);
         selection.warnings().forEach(LOG::warning);
@@ -56,9 +64,11 @@ final class FeatureBoot {
 
         // All services are installed at once, because a store plugin starts with the core and may import any library.
         var services = bundles.install(jars);
-        services.stream()
-                .filter(bundle -> PluginBoot.MANAGER.equals(bundle.getSymbolicName()))
-                .forEach(FeatureBoot::startLogged);
+        for (var first : List.of(RUNTIME, PluginBoot.MANAGER)) {
+            services.stream()
+                    .filter(bundle -> first.equals(bundle.getSymbolicName()))
+                    .forEach(FeatureBoot::startLogged);
+        }
         plugins.installed();
         for (var phase : List.of(Phase.EARLY, Phase.NORMAL)) {
             for (int i = 0; i < jars.size(); i++) {
@@ -67,7 +77,7 @@ final class FeatureBoot {
                 }
             }
         }
-        System.clearProperty(NodeStart.STARTING_SERVICES);
+        lifecycle.enter(NodeLifecycle.Phase.STARTING_SERVERS);
         LOG.info("all services have started");
 
         if (!servers.isEmpty() && !NodeProgram.isShuttingDown()) {
@@ -83,13 +93,13 @@ final class FeatureBoot {
         plugins.started();
     }
 
-    /** Only {@code bundle:start} starts these. The property keeps the plugin manager from starting a replacement. */
+    /** Only {@code bundle:start} starts these. The plugin manager starts no replacement for them. */
     private void installStopped(List<Jar> jars) throws BundleException {
         if (!jars.isEmpty() && !NodeProgram.isShuttingDown()) {
-            var names = String.join(",", jars.stream().map(Jar::symbolicName).toList());
-            System.setProperty("quorate.bundles.passive", names);
+            var names = jars.stream().map(Jar::symbolicName).toList();
+            lifecycle.setOmissions(new Omissions(lifecycle.omissions().obstacles(), Set.copyOf(names)));
             bundles.install(jars);
-            LOG.info("not started, because the node runs with --passive: " + names);
+            LOG.info("not started, because the node runs with --passive: " + String.join(",", names));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.InvalidSyntaxException;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /**
  * Reads the state of a node from services of its bundles. They have JDK types, because the launcher does not share
@@ -13,9 +14,6 @@ import org.osgi.framework.InvalidSyntaxException;
  * @param mounts whether the node was started with {@code --mount}
  */
 record FrameworkProbe(Bundle framework, boolean mounts) implements NodeProbe {
-    /** System property that is true while the mount is served; set by {@code org.quorate.clusterfs.fuse}. */
-    private static final String MOUNTED = "quorate.mounted";
-
     @Override
     public boolean isStopping() {
         return framework.getState() != Bundle.ACTIVE;
@@ -30,7 +28,7 @@ record FrameworkProbe(Bundle framework, boolean mounts) implements NodeProbe {
 
     @Override
     public boolean lacksMount() {
-        return mounts && !Boolean.getBoolean(MOUNTED);
+        return mounts && !NodeLifecycle.current().isMounted();
     }
 
     @Override

@@ -14,7 +14,8 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
-import org.quorate.node.demand.NodeStart;
+import org.quorate.node.lifecycle.NodeLifecycle;
+import org.quorate.node.lifecycle.NodeLifecycle.Phase;
 import org.quorate.node.runtime.feature.FeatureException;
 import org.quorate.node.runtime.feature.FeatureSelection;
 import org.quorate.threads.Supervised;
@@ -51,16 +52,15 @@ final class NodeFramework {
 
     /** Returns when all bundles are started, or as many as can be; what failed is in the log. */
     void start(LogConfiguration logging, ProxmoxMode host) throws StartException {
-        System.setProperty(NodeStart.STARTING, "true");
-        System.setProperty(NodeStart.STARTING_SERVICES, "true");
-        System.setProperty(
-                DropIn.PASSIVE_PROPERTY, Boolean.toString(options.dropIn().passive()));
+        var lifecycle = NodeLifecycle.current();
+        lifecycle.enter(Phase.STARTING_SERVICES);
+        lifecycle.setMode(options.dropIn().mode());
         try {
             felix.init();
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
             if (options.dropIn().proxmox()) {
-                System.setProperty(DropIn.PROXMOX_PROPERTY, "true");
+
                 felix.getBundleContext()
                         .registerService(
                                 Predicate.class,
@@ -78,8 +78,7 @@ final class NodeFramework {
             throw StartException.environment("the OSGi framework failed to start (" + e.getMessage() + "); remove "
                     + options.home().cache() + " and try again");
         } finally {
-            System.clearProperty(NodeStart.STARTING_SERVICES);
-            System.clearProperty(NodeStart.STARTING);
+            lifecycle.enter(Phase.RUNNING);
         }
     }
 
@@ -107,6 +106,10 @@ final class NodeFramework {
         properties.put(Constants.FRAMEWORK_STORAGE_CLEAN, Constants.FRAMEWORK_STORAGE_CLEAN_ONFIRSTINIT);
         properties.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(HIGHEST_LEVEL));
         properties.put(Constants.FRAMEWORK_BOOTDELEGATION, "sun.*");
+        // The resolver prefers this export to the equal one of the API bundle, so that bundles use the launcher's
+        // classes.
+        properties.put(
+                Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, NodeLifecycle.class.getPackageName() + ";version=1.0.0");
         // The home is locked. After a blocked shutdown, the previous framework of this process would still hold this
         // lock.
         properties.put("felix.cache.locking", "false");

@@ -12,21 +12,17 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.quorate.config.ClusterMembers;
 import org.quorate.input.IoErrors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 
 /** Runs one node in the foreground until it is stopped. */
 public final class NodeProgram {
-    /** System property: exit code of a node that stops itself, set by {@code org.quorate.node.runtime}. */
-    private static final String EXIT_CODE = "quorate.exit";
-
-    /** System property: the node is to start again, set by the same bundle. */
-    private static final String RESTART = "quorate.again";
-
     private NodeProgram() {}
 
     /** Returns whether the node is stopping after a fatal error that it has reported, or is about to restart. */
     public static boolean isShuttingDown() {
-        return System.getProperty(EXIT_CODE) != null || Boolean.getBoolean(RESTART);
+        var lifecycle = NodeLifecycle.current();
+        return lifecycle.exitCode().isPresent() || lifecycle.isRestartRequested();
     }
 
     private static String name(ClusterMembers members) {
@@ -64,6 +60,7 @@ public final class NodeProgram {
             while (code.isEmpty()) {
                 service.restarting();
                 initial.restore();
+                NodeLifecycle.begin();
                 code = runOrRollBack(distribution, request, mount, host, service);
             }
             service.stopping(Duration.ZERO);
@@ -80,11 +77,11 @@ public final class NodeProgram {
         var home = request.home();
         try {
             int code = runOnce(distribution, request, mount, host, service);
-            if (Boolean.getBoolean(RESTART) && host.isReleased()) {
+            if (NodeLifecycle.current().isRestartRequested() && host.isReleased()) {
                 logger().warning("the node does not restart while pve-cluster is stopped; start that unit");
                 return OptionalInt.of(0);
             }
-            boolean again = Boolean.getBoolean(RESTART)
+            boolean again = NodeLifecycle.current().isRestartRequested()
                     || host.continuesWithoutRing(code)
                     || code != 0 && rollBackJoin(home, List.of());
             return again ? OptionalInt.empty() : OptionalInt.of(code);
@@ -174,7 +171,7 @@ public final class NodeProgram {
                 signal.forget();
             }
             log.info("stopped");
-            return Integer.getInteger(EXIT_CODE, 0);
+            return NodeLifecycle.current().exitCode().orElse(0);
         } catch (IOException e) {
             throw StartException.environment(
                     "home " + options.home().root() + ": " + IoErrors.describe(e) + "; see its log directory");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.fuse.kernel.LockFile;
 import org.quorate.input.IoErrors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 
 /**
@@ -73,7 +75,7 @@ final class ProxmoxMode implements AutoCloseable {
             reason = String.join("; ", e.lines());
         }
         ringRefused = false;
-        System.setProperty(PassiveMode.RING_PROBLEM, reason);
+        NodeLifecycle.current().setRingProblem(Optional.of(reason));
         report.accept("the ring is not started, so the cluster file system is read-only: " + reason
                 + "; after correcting that, run 'systemctl restart corosync'");
         return options.withEngine(PassiveMode.NO_ENGINE);
@@ -152,9 +154,7 @@ final class ProxmoxMode implements AutoCloseable {
             }
             home.create();
             var directory = FileTrees.parent(file).toRealPath();
-            System.setProperty(
-                    DropIn.RING_STATE_PROPERTY,
-                    directory.resolveSibling("corosync").toString());
+            NodeLifecycle.current().setRingDirectory(directory.resolveSibling("corosync"));
             while (lock == null) {
                 lock = LockFile.tryLock(file).orElse(null);
                 if (lock == null && System.nanoTime() - deadline >= 0) {

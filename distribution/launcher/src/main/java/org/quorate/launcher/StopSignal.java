@@ -8,15 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.threads.Supervised;
 
 /** SIGTERM and SIGINT stop the node in order, and the process ends with 0 instead of the number of the signal. */
 final class StopSignal {
     /** A node that takes longer is left to its neighbours, who notice that it is gone. Its services may have to be stopped first. */
     private static final Duration BOUND = Duration.ofSeconds(100);
-
-    /** A bundle that is still migrating or stopping guests sets this property to be granted the bound once more. */
-    private static final String POSTPONED = "quorate.stop.postponed";
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -73,7 +71,7 @@ final class StopSignal {
         }
         service.stopping(BOUND, warning);
         boolean inOrder = framework.stop(BOUND);
-        while (!inOrder && System.clearProperty(POSTPONED) != null) {
+        while (!inOrder && NodeLifecycle.current().takePostponement()) {
             service.extend(BOUND);
             inOrder = framework.awaitStop(BOUND);
         }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.clusterfs.fuse.kernel.LockFile;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Tree;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.provisioning.home.StandaloneTree;
 import org.sqlite.SQLiteDataSource;
@@ -57,8 +58,7 @@ class ProxmoxModeTest {
     @AfterEach
     void unlock() {
         mode.close();
-        System.clearProperty(PassiveMode.RING_PROBLEM);
-        System.clearProperty(DropIn.RING_STATE_PROPERTY);
+        NodeLifecycle.begin();
     }
 
     @Test

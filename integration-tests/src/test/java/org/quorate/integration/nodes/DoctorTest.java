@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /** {@code quorate doctor} on real nodes. */
 @Tag("system")
@@ -60,11 +61,11 @@ class DoctorTest {
                     () -> node.program()
                             .run("doctor", "--home", node.home().toString())
                             .output());
-            Await.until(
-                    "all bundles have started",
-                    () -> node.shell("${.context} getProperty quorate.starting")
-                            .output()
-                            .isBlank());
+            var lifecycle =
+                    "${.context} getService (${.context} getServiceReference " + NodeLifecycle.class.getName() + ")";
+            Await.match(
+                    "true",
+                    () -> node.shell("(" + lifecycle + ") hasReached RUNNING").output());
             try (var metrics =
                     URI.create("http://127.0.57.1:19664/metrics").toURL().openStream()) {
                 assertThat(new String(metrics.readAllBytes(), UTF_8))

@@ -23,6 +23,7 @@ import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.clusterfs.fuse.kernel.MountWatch;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
@@ -40,9 +41,6 @@ public final class TreeMount {
 
     /** The pause before each check, which limits the rate of retries and of reading a busy mount table. */
     private static final long CHECK_MILLIS = 500;
-
-    /** System property for the launcher's readiness notification. The mount table would also list a dead process's mount. */
-    private static final String MOUNTED = "quorate.mounted";
 
     @ObjectClassDefinition(name = "Cluster file system mount")
     @interface Config {
@@ -82,6 +80,7 @@ public final class TreeMount {
     private final @Nullable Path folder;
     private final TreeEvents events;
     private final Handovers handovers;
+    private final NodeLifecycle lifecycle;
     private final Settings settings;
     private final Trees trees;
     private final ScheduledExecutorService checks = Supervised.executor(
@@ -94,7 +93,12 @@ public final class TreeMount {
     /** Made by the component runtime. */
     @Activate
     public TreeMount(
-            Config config, @Reference NodeHome home, @Reference TreeEvents events, @Reference Handovers handovers) {
+            Config config,
+            @Reference NodeHome home,
+            @Reference TreeEvents events,
+            @Reference Handovers handovers,
+            @Reference NodeLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.folder = home.mount().orElse(null);
         this.events = events;
         this.handovers = handovers;
@@ -148,7 +152,7 @@ public final class TreeMount {
                             + " unmount it",
                     folder);
             var lost = session;
-            System.clearProperty(MOUNTED);
+            lifecycle.setMounted(false);
             session = null;
             events.tellNobody();
             lost.close();
@@ -186,13 +190,13 @@ public final class TreeMount {
         next.listener().allChanged(); // while nobody listened
         session = next;
         next.onDisconnect(watch::wake);
-        System.setProperty(MOUNTED, "true");
+        lifecycle.setMounted(true);
     }
 
     @Deactivate
     synchronized void close() {
         active = false;
-        System.clearProperty(MOUNTED);
+        lifecycle.setMounted(false);
         if (folder != null) {
             watch.wake();
             checks.execute(watch::close);

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.clusterfs.fuse.kernel.MountGuard;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.kit.MemoryTree;
 
 /** The component, as the component runtime calls it. */
@@ -65,7 +66,12 @@ class TreeMountTest {
 
     private TreeMount passive(Optional<Path> mount) {
         tree.setListener(events);
-        return new TreeMount(DEFAULTS, new NodeHome(folder, folder, Optional.empty(), mount), events, STOPPING);
+        return new TreeMount(
+                DEFAULTS,
+                new NodeHome(folder, folder, Optional.empty(), mount),
+                events,
+                STOPPING,
+                NodeLifecycle.current());
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeValues;
 
@@ -11,12 +12,6 @@ import org.quorate.status.NodeValues;
 public final class NodeFeatures {
     /** The status value with their names, separated by commas. Releases before 0.3.0 have none. */
     public static final String KEY = "quorate-features";
-
-    /** The system property with the features of this node. */
-    public static final String RUNNING = "quorate.features";
-
-    /** Begins the name of the system property that states why the options of this node do not allow a feature. */
-    public static final String OBSTACLE = "quorate.features.obstacle.";
 
     /** The framework property with the names of all features of the distribution. */
     public static final String KNOWN = "quorate.features.known";
@@ -32,8 +27,12 @@ public final class NodeFeatures {
     /** Returns the message with which every front end reports that a feature is not running on this node. */
     public static String absence(String feature) {
         var subject = "the feature " + feature + " is not running on this node; ";
-        if (!List.of(System.getProperty(RUNNING, "").split(",", -1)).contains(feature)) {
-            return subject + System.getProperty(OBSTACLE + feature, "run 'quorate feature enable " + feature + "'");
+        var node = NodeLifecycle.current();
+        if (!node.features().contains(feature)) {
+            return subject
+                    + node.omissions()
+                            .obstacles()
+                            .getOrDefault(feature, "run 'quorate feature enable " + feature + "'");
         }
         return NodeStart.awaitsPlugins()
                 ? subject + "try again when the node has started"

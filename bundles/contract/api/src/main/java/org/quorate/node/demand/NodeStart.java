@@ -1,6 +1,8 @@
 package org.quorate.node.demand;
 
 import java.time.Duration;
+import org.quorate.node.lifecycle.NodeLifecycle;
+import org.quorate.node.lifecycle.NodeLifecycle.Phase;
 import org.quorate.status.ClusterStatus;
 
 /** The time in which a node may be a member, but has not started all its bundles. A missing service proves nothing then. */
@@ -8,24 +10,16 @@ public final class NodeStart {
     /** The status value that is 1 until a node's configured features run, and then 0. A removal would not be repeated after a partition. */
     public static final String KEY = "quorate-starting";
 
-    /** System property that is true until all built-in bundles have started. The framework itself is already active then. */
-    public static final String STARTING = "quorate.starting";
-
-    /** System property that is true until all built-in bundles but the network servers have started. */
-    public static final String STARTING_SERVICES = "quorate.starting.services";
-
-    private static final long POLL_MILLIS = 50;
-
     private NodeStart() {}
 
     /** Returns whether plugins may still be missing. They start last, after the network servers. */
     public static boolean awaitsPlugins() {
-        return Boolean.getBoolean(STARTING);
+        return !NodeLifecycle.current().hasReached(Phase.RUNNING);
     }
 
     /** Returns whether this node is starting its built-in services. */
     public static boolean isUnderWay() {
-        return Boolean.getBoolean(STARTING_SERVICES);
+        return !NodeLifecycle.current().hasReached(Phase.STARTING_SERVERS);
     }
 
     /** Returns whether a member is starting. The value of an offline node is outdated. */
@@ -37,24 +31,16 @@ public final class NodeStart {
 
     /** Blocks until the network servers have started too. */
     public static void awaitServers() throws InterruptedException {
-        while (awaitsPlugins()) {
-            Thread.sleep(POLL_MILLIS);
-        }
+        NodeLifecycle.current().await(Phase.RUNNING);
     }
 
     /** Returns true when the services have started, or false after the timeout. */
     public static boolean await(Duration timeout) throws InterruptedException {
-        long begun = System.nanoTime();
-        while (isUnderWay() && System.nanoTime() - begun < timeout.toNanos()) {
-            Thread.sleep(POLL_MILLIS);
-        }
-        return !isUnderWay();
+        return NodeLifecycle.current().await(Phase.STARTING_SERVERS, timeout);
     }
 
     /** Blocks while this node is starting. */
     public static void await() throws InterruptedException {
-        while (isUnderWay()) {
-            Thread.sleep(POLL_MILLIS);
-        }
+        NodeLifecycle.current().await(Phase.STARTING_SERVERS);
     }
 }

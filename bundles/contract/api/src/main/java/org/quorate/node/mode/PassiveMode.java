@@ -1,14 +1,12 @@
 package org.quorate.node.mode;
 
 import java.nio.file.Path;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /** The option {@code --passive}, with which other daemons manage HA, guests, the firewall and metrics. */
 public final class PassiveMode {
     /** The engine of a cluster member below Proxmox VE whose ring cannot start. Its files are read-only. */
     public static final String NO_ENGINE = "none";
-
-    /** The system property with the reason why a node below Proxmox VE has omitted or left its ring. */
-    public static final String RING_PROBLEM = "quorate.ring.problem";
 
     /** Describes the state of {@link #omitsRefusedSettings}. */
     public static final String REFUSED_SETTINGS = "the previous start was refused, so the node runs without"
@@ -18,12 +16,12 @@ public final class PassiveMode {
 
     /** Returns whether the node runs with the option. */
     public static boolean isOn() {
-        return Boolean.getBoolean("quorate.passive");
+        return NodeLifecycle.current().mode() != NodeLifecycle.Mode.ACTIVE;
     }
 
     /** Returns whether the node runs with {@code --proxmox}, which implies this mode: the other daemons are those of Proxmox VE. */
     public static boolean isBelowProxmox() {
-        return Boolean.getBoolean("quorate.proxmox");
+        return NodeLifecycle.current().mode() == NodeLifecycle.Mode.PROXMOX;
     }
 
     /** Returns whether {@code quorate-pve} has started the node again after invalid settings, so that the host keeps its files. */
@@ -38,8 +36,7 @@ public final class PassiveMode {
 
     /** Returns the directory of the ring ID and the tracked votes: corosync's below Proxmox VE, and otherwise the given one. */
     public static Path ringState(Path state) {
-        var shared = System.getProperty("quorate.ring.state");
-        return shared == null ? state : Path.of(shared);
+        return NodeLifecycle.current().ringDirectory().orElse(state);
     }
 
     /** Returns the end of a message about a missing feature: the option if it is on, and otherwise the usual remedy. */

@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 
@@ -84,7 +85,8 @@ public final class ProxmoxUnitCommands {
     }
 
     private boolean isRestarting() {
-        return Boolean.getBoolean("quorate.again") || context.getBundle(0).getState() != Bundle.ACTIVE;
+        return NodeLifecycle.current().isRestartRequested()
+                || context.getBundle(0).getState() != Bundle.ACTIVE;
     }
 
     private void run(String step, Predicate<String> steps) throws CommandFailedException {
@@ -137,7 +139,7 @@ public final class ProxmoxUnitCommands {
 
     private void checkFiles() throws CommandFailedException {
         var mount = context.getProperty("quorate.mount");
-        if (mount != null && !Boolean.getBoolean("quorate.mounted")) {
+        if (mount != null && !NodeLifecycle.current().isMounted()) {
             throw new CommandFailedException(mount + " is not mounted; see 'journalctl -u quorate'");
         }
     }

@@ -1,6 +1,7 @@
 package org.quorate.shell.command;
 
 import java.util.List;
+import java.util.Optional;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -9,6 +10,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.operations.QuorumWarning;
 import org.quorate.ring.ClusterRing;
@@ -101,7 +103,7 @@ public final class RingOperations implements OperationProvider {
             throw new CommandFailedException(
                     e.getMessage() + "\nthe ring stays stopped; correct the file and start it again");
         }
-        System.clearProperty(PassiveMode.RING_PROBLEM);
+        NodeLifecycle.current().setRingProblem(Optional.empty());
         bundles.start(ENGINE_BUNDLE);
         return "this node is joining the ring";
     }

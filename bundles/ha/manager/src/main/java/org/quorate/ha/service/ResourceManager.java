@@ -59,6 +59,7 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.NodeStart;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.quorum.Quorum;
 import org.quorate.ring.RingControl;
 import org.quorate.spi.ha.ResourceRuntime;
@@ -207,7 +208,8 @@ public final class ResourceManager implements HighAvailability, MetricSource {
             @Reference Quorum quorum,
             @Reference ClusterStatus members,
             @Reference Rings rings,
-            @Reference FatalErrors errors)
+            @Reference FatalErrors errors,
+            @Reference NodeLifecycle lifecycle)
             throws IOException {
         worker.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         this.errors = errors;
@@ -216,7 +218,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         this.files = new HaFiles(tree);
         this.devices = new FenceDevices(() -> tree.has("ha/fence.cfg"));
         var timeout = Duration.ofSeconds(config.timeout_seconds());
-        var memory = new ProcessMemory(self);
+        var memory = new ProcessMemory(lifecycle, self);
         this.runtimes = new Runtimes(
                 new GuardedRuntime.Timing(timeout, Duration.ofSeconds(config.monitor_seconds())),
                 memory,
@@ -576,5 +578,9 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         } catch (TreeException e) {
             throw new HaRefusedException("cannot send the request to the HA master: " + e.getMessage());
         }
+    }
+
+    Runtimes runtimes() {
+        return runtimes;
     }
 }

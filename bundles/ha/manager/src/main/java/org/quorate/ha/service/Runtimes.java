@@ -89,6 +89,19 @@ final class Runtimes implements Ports.Agents {
                 : runtime.get().validate(new Resource(service.name(), service.options()));
     }
 
+    /** Asks the runtime for the state of a service, and returns why it cannot tell. HA does not receive the result. */
+    Optional<String> probe(ResourceConfig service) throws InterruptedException {
+        var runtime = runtimes.of(service.type()).orElse(null);
+        if (runtime == null) {
+            return Optional.of(noPlugin(service.id()));
+        }
+        var resource = new Resource(service.name(), service.options());
+        var timing = runtime.timing(resource, Operation.PROBE, defaults);
+        return runtime.call(Duty.PROBE, service.id(), resource, timing) instanceof ResourceAnswer.Failed failed
+                ? Optional.of(failed.reason())
+                : Optional.empty();
+    }
+
     /** Returns what the runtime finds on this machine about a service with valid options. */
     List<OptionProblem> inspect(ResourceConfig service) throws PluginFaultException, InterruptedException {
         var runtime = runtimes.of(service.type());

@@ -66,6 +66,18 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
         return typed.matches() ? typed.group(1) : KERNEL;
     }
 
+    /** Makes the queries that precede the start of a device, and returns the problem. */
+    static Optional<String> test(WatchdogProvider provider, String setting) throws IOException {
+        var typed = TYPED.matcher(setting);
+        var timeout = provider.watchdog(typed.matches() ? typed.group(2) : setting, MIN_TIMEOUT)
+                .timeout();
+        return isValid(timeout) ? Optional.empty() : Optional.of("it reports the timeout " + timeout);
+    }
+
+    private static boolean isValid(Duration timeout) {
+        return timeout.compareTo(MIN_TIMEOUT) >= 0 && timeout.compareTo(MAX_TIMEOUT) <= 0;
+    }
+
     /** Creates a registry that contains the built-in provider. */
     static Providers<WatchdogProvider> providers() {
         var providers = new Providers<WatchdogProvider>(WatchdogProvider.TYPE);
@@ -120,7 +132,7 @@ final class SelectedWatchdog implements Ports.WatchdogDevice {
 
     private Duration timeout(Handle of, String key) throws IOException {
         var timeout = call(of.provider(), key, "Watchdog.timeout", of.watchdog()::timeout);
-        if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
+        if (!isValid(timeout)) {
             throw new IOException("the watchdog " + type + ":" + device + " reports the timeout " + timeout
                     + "; it must be between one second and one day");
         }

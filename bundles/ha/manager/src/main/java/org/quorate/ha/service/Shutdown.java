@@ -11,14 +11,12 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /** Applies {@code shutdown_policy} when the machine shuts down. Also stops the services of a node that was
  * removed from the cluster, because no other node can fence it. Thread safe. */
 final class Shutdown {
     private static final System.Logger LOG = System.getLogger(ResourceManager.class.getName());
-
-    /** Asks the launcher for more time than its usual 100 seconds. */
-    private static final String POSTPONED = "quorate.stop.postponed";
 
     private final Controller controller;
     private final HaFiles files;
@@ -48,7 +46,7 @@ final class Shutdown {
     /** Takes in the progress after a poll. */
     void polled() {
         if (evacuating && !evacuated.isDone()) {
-            System.setProperty(POSTPONED, "true");
+            NodeLifecycle.current().postponeStop();
         }
         if (controller.isDeparting() || controller.hasDeparted()) {
             evacuated.complete(true);

@@ -12,6 +12,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeStatus;
 
@@ -26,7 +27,7 @@ class ConfigEditorTest {
                     return new TreeStatus(1, 1, 0, 1, 1, false, "synced", List.of(1), "");
                 });
         var timing = new GuardedRuntime.Timing(Duration.ofMinutes(1), Duration.ofMinutes(1));
-        var runtimes = new Runtimes(timing, new ProcessMemory("config-editor-test"), () -> 1);
+        var runtimes = new Runtimes(timing, new ProcessMemory(NodeLifecycle.current(), "config-editor-test"), () -> 1);
         try {
             var editor = new ConfigEditor(tree, new OptionCheck(runtimes, _ -> {}), Set::of);
             assertRefused(() -> editor.create(HaFile.RESOURCES, "vm:100", Map.of()));

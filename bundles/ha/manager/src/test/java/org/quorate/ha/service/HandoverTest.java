@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ha.manager.Absences;
 import org.quorate.ha.manager.NodeView;
 import org.quorate.ha.manager.NodeView.Presence;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 class HandoverTest {
     private static final Absences.Patience DELAYS =
             new Absences.Patience(Duration.ofSeconds(20), Duration.ofSeconds(180), Duration.ofSeconds(300));
     private static final NodeView MISSING = NodeView.silent(Presence.MISSING, "");
 
-    private final Handover handover = new Handover(new ProcessMemory("handover-test"));
+    private final Handover handover = new Handover(new ProcessMemory(NodeLifecycle.current(), "handover-test"));
 
     @Test
     void theFenceDelayContinuesAfterAnUpdate() {

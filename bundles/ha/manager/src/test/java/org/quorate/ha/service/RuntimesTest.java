@@ -23,6 +23,7 @@ import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.manager.Duty;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.spi.ha.Operation;
 import org.quorate.spi.ha.Resource;
 import org.quorate.spi.ha.ResourceAnswer;
@@ -41,7 +42,8 @@ class RuntimesTest {
     private static final Map<String, String> PROPERTIES = Map.of(ResourceRuntime.TYPE, "vm");
     private static final Duration SHORT = Duration.ofMillis(10);
 
-    private final ProcessMemory memory = new ProcessMemory(UUID.randomUUID().toString());
+    private final ProcessMemory memory =
+            new ProcessMemory(NodeLifecycle.current(), UUID.randomUUID().toString());
     private final Runtimes runtimes = runtimes(SHORT);
     private final List<String> log = new ArrayList<>();
     private final OptionCheck options = new OptionCheck(runtimes, log::add);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.spi.watchdog.Watchdog;
 import org.quorate.spi.watchdog.WatchdogProvider;
 
@@ -92,7 +93,10 @@ class SelectedWatchdogTest {
 
     private SelectedWatchdog select(String setting) {
         return new SelectedWatchdog(
-                setting, TIMEOUT, providers, new ProcessMemory(UUID.randomUUID().toString()));
+                setting,
+                TIMEOUT,
+                providers,
+                new ProcessMemory(NodeLifecycle.current(), UUID.randomUUID().toString()));
     }
 
     private Vendor add(Vendor vendor) {

@@ -1,10 +1,12 @@
 package org.quorate.config.ring;
 
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.FrameworkUtil;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.threads.Supervised;
 
@@ -40,7 +42,7 @@ public final class RingExit {
 
         static void leave(String reason) {
             LOG.log(Level.WARNING, reason);
-            System.setProperty(PassiveMode.RING_PROBLEM, reason);
+            NodeLifecycle.current().setRingProblem(Optional.of(reason));
             var context = FrameworkUtil.getBundle(RingExit.class).getBundleContext();
             try {
                 if (context == null) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.LocalAddresses;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 class HostAddressesTest {
     private static final InetAddress LINK = InetAddress.ofLiteral("10.0.0.1");
@@ -77,12 +78,12 @@ class HostAddressesTest {
     void belowProxmoxOnlyTheHostNameCounts() {
         absent.add(MANAGEMENT);
         resolveTo("127.0.1.1", "192.0.2.1", "192.0.2.9");
-        System.setProperty("quorate.proxmox", "true");
+        NodeLifecycle.current().setMode(NodeLifecycle.Mode.PROXMOX);
         try {
             assertThat(host.management(LINK)).isEqualTo(MANAGEMENT);
             assertThat(host.management(InetAddress.getLoopbackAddress())).isEqualTo(MANAGEMENT);
         } finally {
-            System.clearProperty("quorate.proxmox");
+            NodeLifecycle.begin();
         }
     }
 }

@@ -6,12 +6,10 @@ import java.util.function.BooleanSupplier;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.quorate.node.demand.NodeStart;
 
 /** Delays reports of missing services until the launcher has started all bundles, however long that takes. Thread safe. */
 final class Startup {
-    /** Property that the launcher sets to true while it starts bundles. */
-    private static final String STARTING = "quorate.starting";
-
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** Time for services that are registered asynchronously, such as those from the deploy directory. */
@@ -28,7 +26,7 @@ final class Startup {
     /** Observes the framework of a bundle. The timer runs a task after a delay. */
     static Startup of(BundleContext context, BiConsumer<Duration, Runnable> timer) {
         var framework = context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION);
-        return new Startup(() -> !Boolean.getBoolean(STARTING) && framework.getState() == Bundle.ACTIVE, timer);
+        return new Startup(() -> !NodeStart.awaitsPlugins() && framework.getState() == Bundle.ACTIVE, timer);
     }
 
     /** Returns whether all bundles have been started and the framework is not stopping. */

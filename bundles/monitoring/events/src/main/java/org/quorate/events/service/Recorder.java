@@ -42,6 +42,7 @@ import org.quorate.events.timeline.Feed;
 import org.quorate.events.timeline.LocalSource;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.threads.Supervised;
 
 /** The event log of this node. It may start after the ring has formed, and stops after the ring. */
@@ -54,10 +55,11 @@ public final class Recorder implements EventLog {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
 
-    /** System property that names the framework whose start was recorded. It outlives an update of this bundle. */
-    private static final String RUN = "quorate.events.run";
+    /** The note that the start of this run was recorded. */
+    private static final String START_RECORDED = "events.started";
 
     private final Bundle framework;
+    private final NodeLifecycle lifecycle;
     private final KnownNodes nodes;
     private final int localId;
     private final String engine;
@@ -79,14 +81,15 @@ public final class Recorder implements EventLog {
             @Reference NodeHome home,
             @Reference(service = NodeHome.class) Map<String, Object> homeProperties,
             @Reference NodeIdentity self,
-            @Reference KnownNodes nodes) {
+            @Reference KnownNodes nodes,
+            @Reference NodeLifecycle lifecycle) {
         this.framework = context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION);
         this.nodes = nodes;
         this.localId = self.nodeId();
         this.engine = String.valueOf(homeProperties.get(NodeHome.ENGINE));
-        var run = context.getProperty(Constants.FRAMEWORK_UUID);
-        boolean startRecorded = run.equals(System.setProperty(RUN, run));
-        this.resumed = startRecorded || !Boolean.getBoolean("quorate.starting");
+        this.lifecycle = lifecycle;
+        boolean startRecorded = lifecycle.putNote(START_RECORDED, "").isPresent();
+        this.resumed = startRecorded || lifecycle.hasReached(NodeLifecycle.Phase.RUNNING);
         var files = new EventFiles(home.log());
         var last = last(files, "");
         this.stamper = new Stamper(self.name(), last.map(Event::clock).orElse(0L));
@@ -128,7 +131,7 @@ public final class Recorder implements EventLog {
     @Deactivate
     void close() throws InterruptedException {
         if (isNodeStopping()) {
-            int code = Integer.getInteger("quorate.exit", 0);
+            int code = lifecycle.exitCode().orElse(0);
             record((code == 0
                             ? Occurrence.of(EventTypes.NODE_STOPPED, Severity.INFO, "the node stopped")
                             : Occurrence.of(

@@ -3,6 +3,7 @@ package org.quorate.health.checks;
 import java.util.List;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.mode.PassiveMode;
 
 /** Creates findings that several checks have in common. */
@@ -11,7 +12,9 @@ final class Findings {
 
     /** Reports that a service is not registered. */
     static List<Finding> notRunning(Severity severity, String service, String proxmoxUnit) {
-        var reason = proxmoxUnit.equals("corosync") ? System.getProperty(PassiveMode.RING_PROBLEM) : null;
+        var reason = proxmoxUnit.equals("corosync")
+                ? NodeLifecycle.current().ringProblem().orElse(null)
+                : null;
         return List.of(Finding.ofNode(
                 severity,
                 service + " is not running" + (reason == null ? "" : ": " + reason),

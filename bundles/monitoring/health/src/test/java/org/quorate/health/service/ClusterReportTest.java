@@ -13,6 +13,7 @@ import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.health.report.HealthReport;
 import org.quorate.inventory.ClusterNode;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.status.ClusterStatus;
 
 class ClusterReportTest {
@@ -103,7 +104,7 @@ class ClusterReportTest {
 
     @Test
     void belowProxmoxAMemberWithPmxcfsIsNoFaultAndOwnCommandsAreQualified() {
-        System.setProperty("quorate.proxmox", "true");
+        NodeLifecycle.current().setMode(NodeLifecycle.Mode.PROXMOX);
         try {
             report.addPeer(node("n2", true), Optional.empty());
             report.add(
@@ -119,7 +120,7 @@ class ClusterReportTest {
             assertThat(result.text())
                     .contains("runs pmxcfs", "'quorate pvecm explain', 'quorate pvecm config', 'pvecm expected 1'");
         } finally {
-            System.clearProperty("quorate.proxmox");
+            NodeLifecycle.begin();
         }
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.ring.ClusterReload;
 
 class RolloutTest implements ClusterReload, Rollout.Outcome {
@@ -76,14 +77,14 @@ class RolloutTest implements ClusterReload, Rollout.Outcome {
     @Test
     void belowProxmoxANewNodeCountsOnlyAfterTheEditorCouldReleaseItsLock() throws Exception {
         corosync = false;
-        System.setProperty("quorate.proxmox", "true");
+        NodeLifecycle.current().setMode(NodeLifecycle.Mode.PROXMOX);
         try {
             rollout.begin(
                     text(2).replace("nodelist {", "nodelist {\nnode {\nring0_addr: 127.0.0.2\nnodeid: 2\n}"),
                     "c",
                     true);
         } finally {
-            System.clearProperty("quorate.proxmox");
+            NodeLifecycle.begin();
         }
         assertThat(events).containsExactly("stage 2");
         runTimers();

@@ -5,6 +5,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.node.demand.Demands;
+import org.quorate.node.demand.NodeStart;
 import org.quorate.node.mode.FeatureUsage;
 import org.quorate.plugins.local.LocalPlugins;
 
@@ -23,7 +24,7 @@ public final class PluginUsage implements FeatureUsage {
 
     @Override
     public Optional<String> reason() {
-        if (Boolean.getBoolean("quorate.starting")) {
+        if (NodeStart.awaitsPlugins()) {
             return Optional.of("the node has not loaded its plugins yet; try again when it has started");
         }
         if (demands.find(ClusterPlugins.class)

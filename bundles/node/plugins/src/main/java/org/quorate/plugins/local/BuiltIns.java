@@ -10,6 +10,7 @@ import java.util.Set;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.support.DurableFiles;
 
 /** The bundles of the distribution, including those that are replaced at the moment. Thread safe. */
@@ -90,9 +91,7 @@ final class BuiltIns {
     /** Returns whether the distribution has a bundle of this name that the node does not use. */
     boolean isUnused(String name) {
         // The launcher installs the bundles that --passive omits, but does not start them.
-        boolean passive = List.of(
-                        System.getProperty("quorate.bundles.passive", "").split(",", -1))
-                .contains(name);
+        boolean passive = NodeLifecycle.current().omissions().bundles().contains(name);
         return shipped.contains(name)
                 && bundles.current(name)
                         .filter(bundle -> !passive || Bundles.isStarted(bundle))

@@ -29,7 +29,7 @@ final class Deployer {
     private Set<JarStore.StoredFile> loaded;
     private Set<JarStore.StoredFile> lastListed;
     private List<Bundle> lastBundles = List.of();
-    private List<String> lastFeatures = List.of();
+    private Set<String> lastFeatures = Set.of();
 
     private volatile Inventory inventory = Inventory.EMPTY;
 

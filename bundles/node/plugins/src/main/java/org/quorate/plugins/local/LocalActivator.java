@@ -14,6 +14,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
 import org.quorate.node.demand.NodeFeatures;
+import org.quorate.node.demand.NodeStart;
 
 /**
  * Registers {@link LocalPlugins}. This is an activator and not a component, because the launcher starts it before all other bundles, so
@@ -39,7 +40,7 @@ public final class LocalActivator implements BundleActivator {
         context.registerService(LocalPlugins.class, manager, null);
         context.registerService(NodeFeatures.Listener.class, manager::bundleChanged, null);
 
-        if (Boolean.getBoolean("quorate.starting")) {
+        if (NodeStart.awaitsPlugins()) {
             step(context, "installed", _ -> manager.duringBoot(Deployer::builtInsInstalled));
             step(context, "starting", bundle -> manager.duringBoot(deployer -> deployer.beforeStarting(bundle)));
             step(context, "started", _ -> manager.start());

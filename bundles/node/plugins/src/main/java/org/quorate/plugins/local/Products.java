@@ -2,11 +2,13 @@ package org.quorate.plugins.local;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.quorate.node.demand.NodeFeatures;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
 import org.quorate.support.ProductPart;
@@ -27,8 +29,8 @@ final class Products {
         return list == null || list.isEmpty() ? List.of() : List.of(list.split(",", -1));
     }
 
-    static List<String> runningFeatures() {
-        return names(System.getProperty(NodeFeatures.RUNNING));
+    static Set<String> runningFeatures() {
+        return NodeLifecycle.current().features();
     }
 
     /** Returns whether the node has the features that a part needs. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.wiring.BundleWiring;
 import org.quorate.containment.PluginFaults;
-import org.quorate.node.demand.NodeFeatures;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 @Tag("slow")
 class ProductsTest {
@@ -34,7 +35,7 @@ class ProductsTest {
     @AfterEach
     void stop() throws Exception {
         node.stop();
-        System.clearProperty(NodeFeatures.RUNNING);
+        NodeLifecycle.begin();
         PluginFaults.clear("driver");
         CALLS.clear();
     }
@@ -171,9 +172,9 @@ class ProductsTest {
                 .needing("core,rest", "broken", "1", "Import-Package: missing"));
         assertThat(node.list()).startsWith("acme 1.0.0 active cluster without web 1.0.0 (needs the feature rest)");
         CALLS.clear();
-        System.setProperty(NodeFeatures.RUNNING, "rest");
+        NodeLifecycle.current().setFeatures(Set.of("rest"));
         node.poll();
-        System.setProperty(NodeFeatures.RUNNING, "core,rest");
+        NodeLifecycle.current().setFeatures(Set.of("core", "rest"));
         node.poll();
         assertThat(CALLS).containsExactly("start web 1.0.0");
         assertThat(node.list())

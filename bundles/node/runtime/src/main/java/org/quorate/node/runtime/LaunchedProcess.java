@@ -8,16 +8,19 @@ import java.util.Objects;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.quorate.node.NodeProcess;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
-/** The launcher has told where its programs are, and starts the framework again if it finds the system property {@link #AGAIN}. */
+/** The process of a node that the launcher has started. */
 final class LaunchedProcess implements NodeProcess {
-    static final String AGAIN = "quorate.again";
 
     private static final System.Logger LOG = System.getLogger(LaunchedProcess.class.getName());
 
     private final BundleContext context;
 
-    LaunchedProcess(BundleContext context) {
+    private final NodeLifecycle lifecycle;
+
+    LaunchedProcess(BundleContext context, NodeLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.context = context;
     }
 
@@ -36,7 +39,7 @@ final class LaunchedProcess implements NodeProcess {
 
     @Override
     public void startAgain() {
-        System.setProperty(AGAIN, "true");
+        lifecycle.requestRestart();
         try {
             context.getBundle(0).stop(); // only begins to stop
         } catch (BundleException e) {

@@ -6,18 +6,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /** Stops the framework; the launcher, which waits for that, reads the exit code and ends the process with it. */
 final class NodeExit implements FatalErrors {
-    /** System property with the exit code of the process. */
-    static final String EXIT_CODE = "quorate.exit";
-
     private static final Logger LOG = System.getLogger(NodeExit.class.getName());
 
     private final Bundle framework;
+    private final NodeLifecycle lifecycle;
     private final AtomicBoolean reported = new AtomicBoolean();
 
-    NodeExit(Bundle framework) {
+    NodeExit(Bundle framework, NodeLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.framework = framework;
     }
 
@@ -27,7 +27,7 @@ final class NodeExit implements FatalErrors {
             return;
         }
         LOG.log(Level.ERROR, message); // the launcher shows errors on standard error, too
-        System.setProperty(EXIT_CODE, Integer.toString(exitCode));
+        lifecycle.requestExit(exitCode);
         try {
             framework.stop(); // only begins to stop
         } catch (BundleException e) {

@@ -8,25 +8,29 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.osgi.framework.Bundle;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 class NodeExitTest {
     private final List<String> calls = new ArrayList<>();
-    private final NodeExit exit = new NodeExit((Bundle) Proxy.newProxyInstance(
-            Bundle.class.getClassLoader(), new Class<?>[] {Bundle.class}, (proxy, method, arguments) -> {
-                calls.add(method.getName());
-                return null;
-            }));
+    private final NodeLifecycle lifecycle = NodeLifecycle.begin();
+    private final NodeExit exit = new NodeExit(
+            (Bundle) Proxy.newProxyInstance(
+                    Bundle.class.getClassLoader(), new Class<?>[] {Bundle.class}, (proxy, method, arguments) -> {
+                        calls.add(method.getName());
+                        return null;
+                    }),
+            lifecycle);
 
     @AfterEach
     void forgetTheCode() {
-        System.clearProperty(NodeExit.EXIT_CODE);
+        NodeLifecycle.begin();
     }
 
     @Test
     void stopsTheFrameworkAndLeavesTheExitCodeForTheLauncher() {
         exit.stopNode("disk full", 1);
         assertThat(calls).containsExactly("stop");
-        assertThat(System.getProperty(NodeExit.EXIT_CODE)).isEqualTo("1");
+        assertThat(lifecycle.exitCode()).hasValue(1);
     }
 
     @Test
@@ -34,6 +38,6 @@ class NodeExitTest {
         exit.stopNode("bad configuration", 2);
         exit.stopNode("and then this", 1);
         assertThat(calls).containsExactly("stop");
-        assertThat(System.getProperty(NodeExit.EXIT_CODE)).isEqualTo("2");
+        assertThat(lifecycle.exitCode()).hasValue(2);
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.access.files.Pem;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.KnownNodes;
 import org.quorate.health.Finding;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.tree.ClusterTree;
 
@@ -56,13 +57,13 @@ class CertificateFilesTest {
 
     @AfterEach
     void close() {
-        System.clearProperty("quorate.proxmox");
+        NodeLifecycle.begin();
         certificates.close();
     }
 
     @Test
     void belowProxmoxCertificatesAreOnlyRead() throws Exception {
-        System.setProperty("quorate.proxmox", "true");
+        NodeLifecycle.current().setMode(NodeLifecycle.Mode.PROXMOX);
         assertThatThrownBy(() -> certificates.update(false))
                 .hasMessageContaining("Proxmox VE creates nodes/n1/pve-ssl.pem");
         assertThat(files).isEmpty();

@@ -15,11 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.access.Ticket;
 import org.quorate.access.files.Pem;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.kit.MemoryTree;
 
 /** Logins below Proxmox VE, compared with the output of OpenSSL in the resource directory {@code proxmox}. */
 class BelowProxmoxTest {
-    private static final String MODE = "quorate.proxmox";
+
     private static final String HASH = "$5$abcdefgh$AVKsPBNtNFkXXKvvkrPMobKUZbm0i7P2XfVbwGW9BS/";
 
     private final MemoryTree memory = new MemoryTree();
@@ -31,7 +32,7 @@ class BelowProxmoxTest {
 
     @BeforeEach
     void setUp() throws IOException {
-        System.setProperty(MODE, "true");
+        NodeLifecycle.current().setMode(NodeLifecycle.Mode.PROXMOX);
         node = new UserDirectory(memory, () -> now);
         ticket = resource("ticket").strip();
         token = resource("token").strip();
@@ -43,7 +44,7 @@ class BelowProxmoxTest {
 
     @AfterEach
     void tearDown() {
-        System.clearProperty(MODE);
+        NodeLifecycle.begin();
     }
 
     private static String resource(String name) throws IOException {

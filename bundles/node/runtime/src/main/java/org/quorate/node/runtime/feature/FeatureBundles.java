@@ -17,7 +17,7 @@ import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.startlevel.BundleStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
-import org.quorate.node.demand.NodeFeatures;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.node.runtime.feature.FeatureIndex.Jar;
 import org.quorate.support.ProductPart;
 
@@ -33,7 +33,7 @@ public record FeatureBundles(BundleContext context) {
 
     /** Records the running features. */
     public static void setRunning(Set<String> features) {
-        System.setProperty(NodeFeatures.RUNNING, String.join(",", features));
+        NodeLifecycle.current().setFeatures(features);
     }
 
     /** Returns a warning if these features transfer guests, but the start script has chosen the JVM's options for the core alone. */
@@ -46,7 +46,7 @@ public record FeatureBundles(BundleContext context) {
 
     /** Returns the running features; none in a framework without the launcher. */
     public static Set<String> running() {
-        return new TreeSet<>(FeatureIndex.names(System.getProperty(NodeFeatures.RUNNING, "")));
+        return new TreeSet<>(NodeLifecycle.current().features());
     }
 
     /** Installs the jars without copying them, and resolves them. Returns the bundles in the same order. */
