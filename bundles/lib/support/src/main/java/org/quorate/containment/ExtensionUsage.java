@@ -2,6 +2,7 @@ package org.quorate.containment;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -12,6 +13,13 @@ public interface ExtensionUsage {
     /** A property that each service is considered to have: the symbolic name of its bundle. */
     String BUNDLE = "bundle.symbolic.name";
 
+    /** Tests the service of an extension. */
+    @FunctionalInterface
+    interface ServiceTest {
+        /** Returns the problem, or empty if the service works. A checked exception is a problem, and any other one a fault. */
+        Optional<String> run(Object service) throws Exception;
+    }
+
     /**
      * One entry of a configuration, and the services that can serve it.
      *
@@ -20,13 +28,30 @@ public interface ExtensionUsage {
      * @param accepts tests the service object, for an extension point without properties
      * @param description has the form {@code FILE: ENTRY uses EXTENSION}
      * @param remedy how to stop using the extension, as an imperative
+     * @param test calls the service as this entry does, without an effect; an exception means that the entry does not work
      */
     record Use(
             List<String> types,
             Map<String, String> properties,
             Predicate<Object> accepts,
             String description,
-            String remedy) {
+            String remedy,
+            Optional<ServiceTest> test) {
+        /** Creates a use without a test. */
+        public Use(
+                List<String> types,
+                Map<String, String> properties,
+                Predicate<Object> accepts,
+                String description,
+                String remedy) {
+            this(types, properties, accepts, description, remedy, Optional.empty());
+        }
+
+        /** Returns this use with a test. */
+        public Use tested(ServiceTest with) {
+            return new Use(types, properties, accepts, description, remedy, Optional.of(with));
+        }
+
         /** Creates the use of an extension that a service property names. */
         public Use(Class<?> type, String property, String name, String description, String remedy) {
             this(List.of(type.getName()), Map.of(property, name), _ -> true, description, remedy);

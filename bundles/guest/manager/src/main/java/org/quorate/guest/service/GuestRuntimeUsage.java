@@ -2,10 +2,12 @@ package org.quorate.guest.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.containment.ExtensionUsage;
+import org.quorate.guest.GuestException;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.tree.ClusterTree;
@@ -33,14 +35,20 @@ public final class GuestRuntimeUsage implements ExtensionUsage {
                         .filter(name -> name.matches("[0-9]+\\.conf"))
                         .findFirst()
                         .ifPresent(name -> uses.add(new Use(
-                                GuestRuntime.class,
-                                GuestRuntime.TYPE,
-                                type.id(),
-                                directory + "/" + name + ": the guest uses the runtime " + type.id(),
-                                "install another runtime for this type")));
+                                        GuestRuntime.class,
+                                        GuestRuntime.TYPE,
+                                        type.id(),
+                                        directory + "/" + name + ": the guest uses the runtime " + type.id(),
+                                        "install another runtime for this type")
+                                .tested(runtime -> test((GuestRuntime) runtime))));
             }
         }
         return uses;
+    }
+
+    private static Optional<String> test(GuestRuntime runtime) throws GuestException, InterruptedException {
+        var _ = runtime.running();
+        return runtime.unavailable();
     }
 
     private List<String> names(String directory) throws TreeException {

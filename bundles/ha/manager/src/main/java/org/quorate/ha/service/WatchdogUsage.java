@@ -26,10 +26,11 @@ public final class WatchdogUsage implements ExtensionUsage {
         return watchdog.isBlank()
                 ? List.of()
                 : List.of(new Use(
-                        WatchdogProvider.class,
-                        WatchdogProvider.TYPE,
-                        type,
-                        "org.quorate.ha: the setting 'watchdog' uses the type " + type,
-                        "select another watchdog with settings:set"));
+                                WatchdogProvider.class,
+                                WatchdogProvider.TYPE,
+                                type,
+                                "org.quorate.ha: the setting 'watchdog' uses the type " + type,
+                                "select another watchdog with 'quorate settings set'")
+                        .tested(provider -> SelectedWatchdog.test((WatchdogProvider) provider, watchdog)));
     }
 }

@@ -37,7 +37,9 @@ import org.quorate.status.NodeValues;
 import org.quorate.threads.Supervised;
 
 /** Runs the registered checks periodically, and publishes their findings to the other nodes when they change. */
-@Component(immediate = true)
+@Component(
+        service = {Health.class, HealthService.class},
+        immediate = true)
 public final class HealthService implements Health {
     private static final long INTERVAL_MILLIS = 2000;
 
@@ -119,6 +121,10 @@ public final class HealthService implements Health {
 
     private static Object id(Map<String, ?> properties) {
         return Objects.requireNonNull(properties.get("service.id"));
+    }
+
+    List<RegisteredCheck> checks() {
+        return List.copyOf(checks.values());
     }
 
     private void runChecks() {

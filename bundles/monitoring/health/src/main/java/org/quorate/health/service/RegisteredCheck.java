@@ -38,6 +38,7 @@ final class RegisteredCheck {
     /** Longer than the interval of the built-in checks, because each call of a plugin starts a platform thread. */
     private static final Duration PLUGIN_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration BUSY_POLL = Duration.ofMillis(10);
     private static final int MAX_TEXT_CHARS = 500;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
     private static final System.Logger LOG = System.getLogger(RegisteredCheck.class.getName());
@@ -99,6 +100,19 @@ final class RegisteredCheck {
         if (!early && !calling && running.compareAndSet(false, true)) {
             executor.execute(this::run);
         }
+    }
+
+    /** Returns the result of a run that begins after this call. Waits while another run is under way. */
+    CheckResult runNow() throws InterruptedException {
+        while (calling || !running.compareAndSet(false, true)) {
+            Thread.sleep(BUSY_POLL);
+        }
+        run();
+        return result();
+    }
+
+    String name() {
+        return name;
     }
 
     /** Ends the calls. A call that is under way may fail because its bundle has stopped, which is not reported. */

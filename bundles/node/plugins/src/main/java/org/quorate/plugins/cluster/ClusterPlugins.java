@@ -35,6 +35,7 @@ import org.quorate.plugin.PluginException;
 import org.quorate.plugin.PluginStatus;
 import org.quorate.plugin.Plugins;
 import org.quorate.plugins.local.LocalPlugins;
+import org.quorate.plugins.local.Versions;
 import org.quorate.plugins.rollout.Artifact;
 import org.quorate.plugins.rollout.Change;
 import org.quorate.plugins.rollout.ClusterView;
@@ -266,13 +267,27 @@ public final class ClusterPlugins implements Plugins {
                 jar.parts().forEach(part -> progress.accept(found + " contains " + part));
             }
             EssentialBundles.refuse(context, jar.name());
-            var change = Change.install(
-                    jar.name(), entry(jar.name()), new Artifact(jar.version(), digest, Files.size(file)), canaries);
+            var entry = entry(jar.name());
+            refuseReusedVersion(jar, entry);
+            var change =
+                    Change.install(jar.name(), entry, new Artifact(jar.version(), digest, Files.size(file)), canaries);
             participant.pin(digest);
             store.add(file, digest);
             return new Request(user, change, !jar.parts().isEmpty(), options.dryRun());
         } finally {
             Files.deleteIfExists(file);
+        }
+    }
+
+    private static void refuseReusedVersion(LocalPlugins.Jar jar, Optional<Entry> entry) throws PluginException {
+        var known = entry.map(Entry::artifacts).orElse(List.of());
+        var conflict = known.stream()
+                .flatMap(other ->
+                        Versions.conflict(jar.version(), jar.sha256(), other.version(), other.sha256()).stream())
+                .findFirst();
+        if (conflict.isPresent()
+                && known.stream().noneMatch(other -> other.sha256().equals(jar.sha256()))) {
+            throw new PluginException(jar.name() + " " + jar.version() + " was refused: " + conflict.get());
         }
     }
 

@@ -3,6 +3,7 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.osgi.framework.Bundle;
@@ -56,7 +57,7 @@ final class Boot {
         for (var bundle : bundles.unit(name)) {
             try {
                 if (unchecked.contains(bundle)) {
-                    framework.lifecycle().start(bundle);
+                    start(bundle);
                 }
             } catch (PluginException e) {
                 reject(bundle, e);
@@ -65,12 +66,20 @@ final class Boot {
         }
     }
 
+    private void start(Bundle bundle) throws PluginException, InterruptedException {
+        var unloadable = Bundles.isStarted(bundle) ? Optional.<String>empty() : Health.unloadable(bundle);
+        if (unloadable.isPresent()) {
+            throw new PluginException(unloadable.get());
+        }
+        framework.lifecycle().start(bundle);
+    }
+
     /** Checks the bundles that were started early, now that the services that they need exist. */
     void finish() throws IOException, InterruptedException {
         for (var bundle : List.copyOf(unchecked)) {
             try {
                 if (bundle.getState() != Bundle.UNINSTALLED) {
-                    framework.lifecycle().start(bundle);
+                    start(bundle);
                     framework.health().check(bundle);
                 }
             } catch (PluginException e) {

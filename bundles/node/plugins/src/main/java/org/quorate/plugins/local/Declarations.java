@@ -3,24 +3,33 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleRequirement;
+import org.osgi.framework.wiring.BundleRevision;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Reads from the content of a resolved bundle which services it may register. Runs none of its code. */
+/** Reads from the content of a resolved bundle which services it may register, and which components and defaults it has. Runs none of its code. */
 final class Declarations {
     private static final int MAX_ENTRY_BYTES = 1 << 20;
+
+    private static final Pattern PACKAGE_TERM = Pattern.compile("\\(osgi\\.wiring\\.package=[^)]*\\)");
 
     private Declarations() {}
 
@@ -49,20 +58,80 @@ final class Declarations {
 
     private static boolean declares(Bundle bundle, List<String> types, Map<String, String> properties)
             throws IOException, SAXException, ParserConfigurationException {
+        return components(bundle).stream()
+                .filter(component -> children(component, "provide")
+                        .anyMatch(provide -> types.contains(provide.getAttribute("interface"))))
+                .anyMatch(component -> properties.entrySet().stream()
+                        .allMatch(wanted -> mayHave(component, wanted.getKey(), wanted.getValue())));
+    }
+
+    private static List<Element> components(Bundle bundle)
+            throws IOException, SAXException, ParserConfigurationException {
         var factory = DocumentBuilderFactory.newDefaultNSInstance();
         factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+        var components = new ArrayList<Element>();
         for (var description : descriptions(bundle)) {
             try (var in = description.openStream()) {
-                if (elements(factory.newDocumentBuilder().parse(in).getElementsByTagNameNS("*", "component"))
-                        .filter(component -> children(component, "provide")
-                                .anyMatch(provide -> types.contains(provide.getAttribute("interface"))))
-                        .anyMatch(component -> properties.entrySet().stream()
-                                .allMatch(wanted -> mayHave(component, wanted.getKey(), wanted.getValue())))) {
-                    return true;
+                elements(factory.newDocumentBuilder().parse(in).getElementsByTagNameNS("*", "component"))
+                        .forEach(components::add);
+            }
+        }
+        return components;
+    }
+
+    /** Describes a component whose description or class cannot be loaded. The component runtime only logs that. Initializes no class. */
+    static Optional<String> unloadable(Bundle bundle) {
+        try {
+            return (Bundles.isFragment(bundle) ? List.<Element>of() : components(bundle))
+                    .stream()
+                            .flatMap(component -> children(component, "implementation"))
+                            .flatMap(
+                                    implementation -> unloadable(bundle, implementation.getAttribute("class")).stream())
+                            .findFirst();
+        } catch (IOException | SAXException | ParserConfigurationException e) {
+            return Optional.of("a component description cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static Optional<String> unloadable(Bundle bundle, String type) {
+        try {
+            var _ = bundle.loadClass(type).getConstructors(); // links the class
+            return Optional.empty();
+        } catch (ClassNotFoundException | LinkageError e) {
+            return e instanceof NoClassDefFoundError
+                            && isOptional(bundle, String.valueOf(e.getMessage()).replace('/', '.'))
+                    ? Optional.empty()
+                    : Optional.of("the component class " + type + " cannot be loaded: " + e);
+        }
+    }
+
+    /** A component may need an optional import, and then stays inactive without it. */
+    private static boolean isOptional(Bundle bundle, String type) {
+        var wanted = Map.<String, Object>of(
+                PackageNamespace.PACKAGE_NAMESPACE, type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+        return bundle.adapt(BundleRevision.class).getDeclaredRequirements(PackageNamespace.PACKAGE_NAMESPACE).stream()
+                .map(BundleRequirement::getDirectives)
+                .filter(directives ->
+                        !directives.getOrDefault("resolution", "mandatory").equals("mandatory"))
+                .flatMap(directives -> PACKAGE_TERM
+                        .matcher(directives.getOrDefault("filter", ""))
+                        .results())
+                .anyMatch(term -> Services.matches(term.group(), wanted));
+    }
+
+    /** Returns the resources from which the Configurator takes the default settings of these bundles. */
+    static Set<String> defaults(List<Bundle> bundles) {
+        var texts = new HashSet<String>();
+        for (var bundle : bundles) {
+            for (var entry : entries(bundle, "OSGI-INF/configurator", "*.json", false)) {
+                try (var in = entry.openStream()) {
+                    texts.add(new String(in.readNBytes(MAX_ENTRY_BYTES), StandardCharsets.ISO_8859_1));
+                } catch (IOException _) {
+                    texts.add(entry.toString()); // unlike any other
                 }
             }
         }
-        return false;
+        return texts;
     }
 
     private static List<URL> descriptions(Bundle bundle) {

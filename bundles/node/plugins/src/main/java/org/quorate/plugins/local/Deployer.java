@@ -25,6 +25,7 @@ final class Deployer {
     private final Requests requests;
     private final Reconciler reconciler;
     private final Boot boot;
+    private final FatalTrials trials;
 
     private Set<JarStore.StoredFile> loaded;
     private Set<JarStore.StoredFile> lastListed;
@@ -53,7 +54,8 @@ final class Deployer {
                 new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), shipped);
         this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
         var installer = new Installer(framework, builtIns);
-        this.reconciler = new Reconciler(store, bundles, builtIns, installer);
+        this.trials = new FatalTrials(home);
+        this.reconciler = new Reconciler(store, bundles, builtIns, installer, trials);
         this.requests = new Requests(bundles, builtIns, store, installer, reconciler);
         this.boot = new Boot(framework, builtIns, reconciler);
         this.loaded = Set.of();
@@ -78,8 +80,13 @@ final class Deployer {
 
         load();
         publish();
-        boot.finish();
-        reconcile();
+        framework.health().setBooting(true);
+        try {
+            boot.finish();
+            reconcile();
+        } finally {
+            framework.health().setBooting(false);
+        }
     }
 
     private void load() throws IOException {
@@ -138,6 +145,11 @@ final class Deployer {
         inventory = new Inventory(store.candidates(), reconciler.problems(), store.refused(), idle);
     }
 
+    /** Keeps the files that are being tested from running at the next start. Can be called from any thread. */
+    void recordFatalTrial() {
+        trials.record();
+    }
+
     /** Can be called from any thread. */
     List<Installed> list() {
         var before = frozen;
@@ -147,6 +159,12 @@ final class Deployer {
     PluginJar check(Path file) throws PluginException, IOException, InterruptedException {
         try {
             var jar = read(file);
+            // A rollback may return to other content that an earlier release installed under the same version.
+            if (first(jar.name())
+                    .filter(candidate -> candidate.source() == Source.CLUSTER)
+                    .isEmpty()) {
+                refuseReusedVersion(jar);
+            }
             install(jar, Source.CLUSTER, Installer.Mode.TRIAL);
             return jar;
         } finally {
@@ -165,6 +183,19 @@ final class Deployer {
             install(jar, Source.CLUSTER, older ? Installer.Mode.REDUCE : reconciler.upgrade(jar));
         } finally {
             reconcile();
+        }
+    }
+
+    /** Changes the settings of those of the bundles that run. */
+    void reconfigure(Set<Long> bundleIds, Runnable apply, Runnable undo) throws PluginException, InterruptedException {
+        frozen = list();
+        try {
+            var running = bundles.all().stream()
+                    .filter(bundle -> bundleIds.contains(bundle.getBundleId()) && Bundles.isStarted(bundle))
+                    .toList();
+            new Reconfiguration(framework, running).run(apply, undo);
+        } finally {
+            frozen = null;
         }
     }
 
@@ -211,6 +242,7 @@ final class Deployer {
                 throw new PluginException(
                         file + " contains the bundle " + jar.name() + "; give a JAR with the symbolic name " + name);
             }
+            refuseReusedVersion(jar);
             install(jar, Source.COMMAND, Installer.Mode.UPDATE);
         } finally {
             reconcile();
@@ -282,6 +314,13 @@ final class Deployer {
         } finally {
             publish();
             frozen = null;
+        }
+    }
+
+    private void refuseReusedVersion(PluginJar jar) throws PluginException {
+        var conflict = bundles.current(jar.name()).flatMap(running -> Versions.conflict(jar, running));
+        if (conflict.isPresent()) {
+            throw new PluginException(jar + " was refused: " + conflict.get());
         }
     }
 

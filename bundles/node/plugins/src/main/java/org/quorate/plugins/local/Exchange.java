@@ -79,7 +79,7 @@ final class Exchange {
     }
 
     /**
-     * Exchanges running bundles, and rolls back if the successors do not become healthy, a dependent breaks, or the configuration loses an
+     * Exchanges running bundles, and rolls back if the successors do not become healthy, a dependent or a function breaks, or the configuration loses an
      * extension that it uses. Without successors, removes the old bundles.
      *
      * @param keepServices whether the successors must provide the services of the old bundles
@@ -90,6 +90,7 @@ final class Exchange {
             gate.keepServices();
         }
         gate.keepUsers();
+        gate.keepFunctions();
         exchange(gate, commit);
     }
 
@@ -100,6 +101,9 @@ final class Exchange {
 
     private void exchange(Gate gate, Commit commit) throws PluginException, InterruptedException {
         var ring = new RingWatch(framework.context(), old, framework.health().timeout());
+        // The Configurator applies the defaults of the old bundles until these are uninstalled.
+        boolean changesDefaults = successors.stream().anyMatch(Bundles::isManaged)
+                && !Declarations.defaults(successors).containsAll(Declarations.defaults(old));
         var endCandidacy = Singletons.keepCandidacy(framework.context(), wereStarted);
         try {
             if (ring.isAffected() && dependents.isEmpty()) {
@@ -115,19 +119,36 @@ final class Exchange {
                 lifecycle.start(dependent);
             }
             gate.await();
+            ring.check();
+            gate.awaitFunctions();
             Thread.sleep(Health.SETTLE);
             ring.check();
             gate.await();
-            commit.run();
+            if (!changesDefaults) {
+                commit.run();
+            }
         } catch (PluginException | IOException | RuntimeException e) {
             rollBack();
             gate.activateDependents();
-            throw new PluginException((e instanceof PluginException ? e.getMessage() : e.toString()) + outcome());
+            throw refusal(e);
         } finally {
             ConditionStates.release(successors);
             endCandidacy.run();
         }
         removeAll(old);
+        if (changesDefaults) {
+            try {
+                gate.awaitFunctions();
+                commit.run();
+            } catch (PluginException | IOException | RuntimeException e) {
+                throw refusal(e); // nothing has recorded the successors, so the reconciler replaces them
+            }
+        }
+    }
+
+    private PluginException refusal(Exception cause) {
+        return new PluginException(
+                (cause instanceof PluginException ? cause.getMessage() : cause.toString()) + outcome());
     }
 
     private String outcome() {

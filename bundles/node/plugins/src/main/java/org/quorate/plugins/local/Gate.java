@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.quorate.containment.ExtensionUsage.Use;
+import org.quorate.containment.PluginFaults;
 import org.quorate.plugin.PluginException;
 
 /** The health gate of one exchange. Records what works before the exchange, and requires it afterwards. */
@@ -26,6 +27,8 @@ final class Gate {
     private final List<Bundle> rewired;
     private final Standby standby;
     private final UsedExtensions extensions;
+    private final Functions functions;
+    private OwnComponents own;
 
     private Dependents dependents = new Dependents(List.of(), List.of(), List.of(), List.of());
     private List<Bundle> faultless = List.of();
@@ -42,12 +45,17 @@ final class Gate {
         this.rewired = rewired;
         this.standby = new Standby(framework.bundles().all());
         this.extensions = new UsedExtensions(framework.context(), health.timeout());
+        this.functions = new Functions(framework.context(), health.timeout());
+        this.own = new OwnComponents(framework.context(), Set.of());
     }
 
     /** Returns the refusal that is certain before anything has been stopped. */
     Optional<String> foresee() {
-        if (old.isEmpty()) {
-            return Optional.empty();
+        var unloadable = successors.stream()
+                .flatMap(bundle -> Health.unloadable(bundle).stream())
+                .findFirst();
+        if (unloadable.isPresent() || old.isEmpty()) {
+            return unloadable.map(problem -> problem + "; correct the bundle and install it again");
         }
         var withdrawn = offers(old);
         var remaining = offers(others());
@@ -61,8 +69,9 @@ final class Gate {
                                                 Declarations.mayProvide(bundle, List.of(need.type()), Map.of()))));
     }
 
-    /** Requires the services of the node's API and SPI that the old bundles provide. */
+    /** Requires the services of the node's API and SPI that the old bundles provide, and their components that remain. */
     void keepServices() {
+        own = OwnComponents.workingIn(framework.context(), old);
         ownServices = health.services(old);
         if (old.stream().anyMatch(Lifecycle::isOwn)) {
             otherServices = health.services(framework.bundles().all());
@@ -84,6 +93,32 @@ final class Gate {
                 .flatMap(List::stream)
                 .distinct()
                 .toList());
+    }
+
+    /** Discards the recorded faults of bundles that keep running, as their restart would. */
+    void ignoreEarlierFaults() {
+        successors.forEach(bundle -> PluginFaults.clear(Bundles.name(bundle)));
+    }
+
+    /** Requires the functions that work now. */
+    void keepFunctions() throws InterruptedException {
+        if (!health.isBooting()) {
+            functions.record(withRewiredPlugins(successors.stream().anyMatch(Bundles::isManaged) ? old : List.of()));
+        }
+    }
+
+    private List<Bundle> withRewiredPlugins(List<Bundle> bundles) {
+        return Stream.concat(bundles.stream(), rewired.stream().filter(Bundles::isManaged))
+                .toList();
+    }
+
+    /** Waits until the components have their settings and run, and the required functions work. */
+    void awaitFunctions() throws PluginException, InterruptedException {
+        if (!health.isBooting()) {
+            health.awaitSettings();
+        }
+        await();
+        functions.await(withRewiredPlugins(successors), this::checkFailures);
     }
 
     /** Activates the dependents and updates their faults. Returns the bundles that block. */
@@ -112,6 +147,7 @@ final class Gate {
     void await() throws PluginException, InterruptedException {
         long deadline = System.nanoTime() + health.timeout().toNanos();
         while (true) {
+            checkFailures(); // activates the delayed components
             var missing = missing();
             checkFailures();
             if (missing.isEmpty()) {
@@ -150,7 +186,7 @@ final class Gate {
                 .findFirst()
                 .map(bundle -> "the components of " + Bundles.describe(bundle) + " were not activated" + limit);
         if (activating.isPresent() || (old.isEmpty() && rewired.isEmpty())) {
-            return activating;
+            return activating.or(() -> own.inactive(successors, List.of()));
         }
         var all = Stream.concat(others().stream(), successors.stream()).toList();
         var components = components(all);
@@ -167,7 +203,8 @@ final class Gate {
                         .filter(type ->
                                 waiting.stream().flatMap(Services::types).noneMatch(type::equals))
                         .findFirst()
-                        .map(type -> "the service " + type + " did not return" + limit));
+                        .map(type -> "the service " + type + " did not return" + limit))
+                .or(() -> own.inactive(successors, waiting));
     }
 
     private Stream<String> absent(Set<String> expected, List<Bundle> providers) {

@@ -18,6 +18,7 @@ import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFault;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
+import org.quorate.gate.ConfigurationDelivery;
 import org.quorate.plugin.PluginException;
 
 /** Decides whether bundles that have just been started work. */
@@ -29,6 +30,9 @@ final class Health {
     private final Duration timeout;
     private final ComponentFaults faults;
 
+    /** Whether the node is loading the plugins that it ran before, at a time when most functions do not work yet. */
+    private boolean booting;
+
     Health(BundleContext context, Duration timeout) {
         this.context = context;
         this.timeout = timeout;
@@ -38,6 +42,34 @@ final class Health {
 
     Duration timeout() {
         return timeout;
+    }
+
+    boolean isBooting() {
+        return booting;
+    }
+
+    void setBooting(boolean booting) {
+        this.booting = booting;
+    }
+
+    /** Waits until the components have received their current settings. */
+    void awaitSettings() throws PluginException, InterruptedException {
+        var delivery = delivery();
+        if (delivery.isPresent() && !delivery.get().await(timeout)) {
+            throw new PluginException("a component did not accept its settings within " + timeout.toSeconds() + " s");
+        }
+    }
+
+    Optional<ConfigurationDelivery> delivery() {
+        return Services.call(context, context.getServiceReference(ConfigurationDelivery.class), service -> service);
+    }
+
+    /** Refuses a plugin with a component that can never be activated. Needs no started bundle. */
+    static Optional<String> unloadable(Bundle bundle) {
+        return Optional.of(bundle)
+                .filter(Bundles::isManaged)
+                .flatMap(Declarations::unloadable)
+                .map(problem -> Lifecycle.origin(bundle) + " is not healthy: " + problem);
     }
 
     /**

@@ -182,14 +182,18 @@ final class JarStore {
 
     /** Records that the content of a file in the deploy directory is healthy. */
     void saveHealthy(Candidate deployed) throws IOException {
+        if (!isHealthy(deployed)) {
+            save(Source.LAST_HEALTHY, deployed.origin().path().getFileName().toString(), deployed.jar());
+        }
+    }
+
+    /** Returns whether the content of a file in the deploy directory has been recorded as healthy. */
+    boolean isHealthy(Candidate deployed) {
         var fileName = deployed.origin().path().getFileName();
-        boolean saved = accepted.values().stream()
+        return accepted.values().stream()
                 .anyMatch(copy -> copy.source() == Source.LAST_HEALTHY
                         && copy.origin().path().endsWith(fileName)
                         && copy.jar().sha256().equals(deployed.jar().sha256()));
-        if (!saved) {
-            save(Source.LAST_HEALTHY, fileName.toString(), deployed.jar());
-        }
     }
 
     private void save(Source source, String fileName, PluginJar jar) throws IOException {

@@ -13,6 +13,7 @@ import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
+import org.quorate.gate.HealthGate;
 import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
 
@@ -23,6 +24,7 @@ import org.quorate.node.demand.NodeStart;
 @Capability(
         namespace = "osgi.service",
         attribute = "objectClass:List<String>=\"org.quorate.plugins.local.LocalPlugins\"")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"org.quorate.gate.HealthGate\"")
 @Header(name = Constants.BUNDLE_ACTIVATOR, value = "${@class}")
 public final class LocalActivator implements BundleActivator {
     /** Service property of the steps that the launcher calls. They have JDK types, because the launcher shares no others with bundles. */
@@ -38,6 +40,7 @@ public final class LocalActivator implements BundleActivator {
         var manager = new PluginManager(new Deployer(context, home, safeMode), safeMode);
         running = manager;
         context.registerService(LocalPlugins.class, manager, null);
+        context.registerService(HealthGate.class, manager, null);
         context.registerService(NodeFeatures.Listener.class, manager::bundleChanged, null);
 
         if (NodeStart.awaitsPlugins()) {

@@ -18,16 +18,19 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.SynchronousBundleListener;
 import org.quorate.containment.PluginFaults;
+import org.quorate.gate.HealthGate;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
 import org.quorate.threads.Supervised;
 
 /** Runs the operations of the {@link Deployer} on one thread, and scans the deploy directory after each change. Thread safe. */
-final class PluginManager implements LocalPlugins {
+final class PluginManager implements LocalPlugins, HealthGate {
     private static final Logger LOG = System.getLogger(PluginManager.class.getName());
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -156,6 +159,9 @@ final class PluginManager implements LocalPlugins {
         started.countDown();
         var _ = thread.awaitTermination(nodeStops ? 2 : 300, TimeUnit.SECONDS);
         pending.forEach(result -> result.completeExceptionally(stopped()));
+        if (NodeLifecycle.current().exitCode().isPresent()) {
+            deployer.recordFatalTrial();
+        }
     }
 
     /** Runs an operation once the node has started. It continues if the caller is interrupted. */
@@ -239,6 +245,24 @@ final class PluginManager implements LocalPlugins {
     @Override
     public void deactivate(String name) throws PluginException, InterruptedException {
         change(plugins -> plugins.deactivate(name));
+    }
+
+    @Override
+    public Optional<String> reconfigure(Set<Long> bundleIds, Runnable apply, Runnable undo)
+            throws InterruptedException {
+        var refusal = new AtomicReference<Optional<String>>(Optional.empty());
+        try {
+            change(plugins -> {
+                try {
+                    plugins.reconfigure(bundleIds, apply, undo);
+                } catch (PluginException e) {
+                    refusal.set(Optional.of(String.valueOf(e.getMessage())));
+                }
+            });
+        } catch (PluginException e) {
+            throw new IllegalStateException(e.getMessage(), e); // the gate has given no verdict
+        }
+        return Objects.requireNonNull(refusal.get());
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.PluginException;
 import org.quorate.plugins.local.jar.PluginJar;
 
@@ -30,6 +31,7 @@ final class Reconciler {
     private final Bundles bundles;
     private final BuiltIns builtIns;
     private final Installer installer;
+    private final FatalTrials trials;
 
     /** Candidates that are not tried again until their file changes or the node restarts. */
     private final Map<Candidate, String> failed = new HashMap<>();
@@ -42,7 +44,8 @@ final class Reconciler {
 
     private final Set<Candidate> logged = new HashSet<>();
 
-    Reconciler(JarStore store, Bundles bundles, BuiltIns builtIns, Installer installer) {
+    Reconciler(JarStore store, Bundles bundles, BuiltIns builtIns, Installer installer, FatalTrials trials) {
+        this.trials = trials;
         this.store = store;
         this.bundles = bundles;
         this.builtIns = builtIns;
@@ -118,7 +121,10 @@ final class Reconciler {
         unresolved.forEach(this::log);
         for (var candidate : all) {
             if (candidate.source() == Source.DEPLOY && isRunning(candidate) && !failed.containsKey(candidate)) {
-                store.saveHealthy(candidate);
+                trials.end(candidate);
+                if (NodeLifecycle.current().exitCode().isEmpty()) {
+                    store.saveHealthy(candidate);
+                }
             }
             if (candidate.jar().isProduct() && isRunning(candidate)) {
                 complete(candidate);
@@ -225,13 +231,30 @@ final class Reconciler {
                     || Products.owner(name, bundles.all()).isPresent()) {
                 break;
             }
-            var outdated = outdated(candidate.jar(), candidate.source());
-            if (outdated.isEmpty()) {
+            var refusal = outdated(candidate.jar(), candidate.source())
+                    .or(() -> trials.refusal(candidate))
+                    .or(() -> reusedVersion(candidate));
+            if (refusal.isEmpty()) {
                 return Optional.of(candidate);
             }
-            fail(candidate, outdated.get());
+            fail(candidate, refusal.get());
         }
         return Optional.empty();
+    }
+
+    /** Compares a file of the deploy directory with its content from before it was overwritten, which outlives a restart. */
+    private Optional<String> reusedVersion(Candidate candidate) {
+        return store.all(candidate.name()).stream()
+                .filter(healthy -> candidate.source() == Source.DEPLOY
+                        && healthy.source() == Source.LAST_HEALTHY
+                        && !store.isHealthy(candidate))
+                .flatMap(healthy ->
+                        Versions.conflict(
+                                candidate.jar(),
+                                healthy.jar().version(),
+                                healthy.jar().sha256())
+                                .stream())
+                .findFirst();
     }
 
     /** Returns why a JAR must not replace the built-in bundle, which is typical after an upgrade of the distribution. */
@@ -267,12 +290,18 @@ final class Reconciler {
     }
 
     private boolean install(List<Candidate> group, Installer.Mode mode) throws InterruptedException, IOException {
+        trials.begin(group.stream()
+                .filter(candidate -> candidate.source() == Source.DEPLOY && !store.isHealthy(candidate))
+                .toList());
         try {
             var refusals = installer.install(group.stream().map(Candidate::jar).toList(), mode, () -> {});
             for (var refusal : refusals) {
                 group.stream()
                         .filter(candidate -> candidate.jar().equals(refusal.jar()))
                         .forEach(candidate -> unresolved.put(candidate, refusal.reason()));
+            }
+            if (!refusals.isEmpty()) {
+                group.forEach(trials::end);
             }
             return refusals.isEmpty();
         } catch (PluginException e) {
@@ -282,6 +311,7 @@ final class Reconciler {
     }
 
     private void fail(Candidate candidate, String reason) {
+        trials.end(candidate);
         failed.put(candidate, reason);
         logged.remove(candidate);
         log(candidate, reason);

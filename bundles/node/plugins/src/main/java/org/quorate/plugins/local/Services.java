@@ -24,6 +24,10 @@ final class Services {
         return references == null ? Stream.empty() : Arrays.stream(references);
     }
 
+    static Stream<ServiceReference<?>> registered(Bundle bundle, Class<?> type) {
+        return registered(bundle).filter(service -> types(properties(service)).anyMatch(type.getName()::equals));
+    }
+
     static Map<String, Object> properties(ServiceReference<?> service) {
         return FrameworkUtil.asMap(service.getProperties());
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -20,6 +21,7 @@ import org.quorate.containment.ExtensionUsage;
 import org.quorate.containment.ExtensionUsage.Use;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
+import org.quorate.gate.FunctionTests;
 
 /** Compares the extensions that the configuration uses with those that bundles provide. */
 final class UsedExtensions {
@@ -38,14 +40,43 @@ final class UsedExtensions {
         if (bundles.stream().flatMap(Services::registered).findAny().isEmpty()) {
             return List.of();
         }
+        return uses().filter(use -> isProvided(use, bundles)).toList();
+    }
+
+    private Stream<Use> uses() {
         return Arrays.stream(context.getBundles())
-                .flatMap(Services::registered)
-                .filter(service ->
-                        Services.types(Services.properties(service)).anyMatch(ExtensionUsage.class.getName()::equals))
+                .flatMap(bundle -> Services.registered(bundle, ExtensionUsage.class))
                 .flatMap(service -> call(service, UsedExtensions::uses).stream())
-                .flatMap(List::stream)
-                .filter(use -> isProvided(use, bundles))
-                .toList();
+                .flatMap(List::stream);
+    }
+
+    /** Returns the tests of the uses that the changed bundles serve. */
+    FunctionTests tests(List<Bundle> changed) {
+        return round -> uses().forEach(use -> use.test()
+                .ifPresent(test -> Arrays.stream(context.getBundles())
+                        .flatMap(Services::registered)
+                        .filter(service -> matches(use, properties(service)))
+                        .max(Comparator.naturalOrder())
+                        .filter(service -> changed.contains(service.getBundle()))
+                        .ifPresent(service ->
+                                round.probe("an extension (" + use.description() + ")", () -> test(service, test)))));
+    }
+
+    private Optional<String> test(ServiceReference<?> reference, ExtensionUsage.ServiceTest test)
+            throws PluginFaultException, InterruptedException {
+        var service = Services.call(context, reference, found -> found).orElse(null);
+        if (service == null) {
+            return Optional.of("its component cannot be activated");
+        }
+        return PluginCalls.call(service, "a test call", ServiceTests.TIMEOUT, () -> {
+            try {
+                return test.run(service);
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     private static List<Use> uses(Object usage) {

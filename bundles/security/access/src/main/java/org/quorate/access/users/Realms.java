@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Realm;
 import org.quorate.access.UserConfig;
@@ -129,6 +130,18 @@ final class Realms {
         } catch (RealmException e) {
             throw unavailable(UserConfig.realmOf(user), e);
         }
+    }
+
+    /** Asks a realm for a user that does not exist, so that no account can be locked. Returns the problem. */
+    Optional<String> test(RealmPasswords service, Realm realm) throws RealmException, InterruptedException {
+        if (service instanceof MachineRealm
+                || config.current().tlsDowngrade(realm.name()).isPresent()) {
+            return Optional.empty();
+        }
+        var random = UUID.randomUUID().toString();
+        return service.isRight(withSecret(realm), "quorate-gate-" + random.substring(0, 8), random)
+                ? Optional.of("it accepts an unknown user")
+                : Optional.empty();
     }
 
     private static String withoutRealm(String user) {

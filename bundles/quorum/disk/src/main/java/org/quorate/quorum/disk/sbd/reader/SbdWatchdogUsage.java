@@ -1,8 +1,10 @@
 package org.quorate.quorum.disk.sbd.reader;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.containment.ExtensionUsage;
@@ -27,10 +29,18 @@ public final class SbdWatchdogUsage implements ExtensionUsage {
                         || Objects.toString(settings.get("device"), "").isBlank()
                 ? List.of()
                 : List.of(new Use(
-                        WatchdogProvider.class,
-                        WatchdogProvider.TYPE,
-                        type,
-                        "org.quorate.sbd: the setting 'watchdog' uses the type " + type,
-                        "select another watchdog with settings:set"));
+                                WatchdogProvider.class,
+                                WatchdogProvider.TYPE,
+                                type,
+                                "org.quorate.sbd: the setting 'watchdog' uses the type " + type,
+                                "select another watchdog with 'quorate settings set'")
+                        .tested(provider -> {
+                            var _ = ((WatchdogProvider) provider)
+                                    .watchdog(
+                                            watchdog.substring(watchdog.startsWith(type + ":") ? type.length() + 1 : 0),
+                                            Duration.ofSeconds(1))
+                                    .timeout();
+                            return Optional.empty();
+                        }));
     }
 }
