@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
@@ -50,6 +51,24 @@ final class AcceptedFiles {
                 unsaved = true;
             }
         }
+    }
+
+    private AcceptedFiles(AcceptedFiles original) {
+        copy = original.copy;
+        texts.putAll(original.texts);
+        layers.putAll(original.layers);
+    }
+
+    /** Returns what {@link #update} would result in. The result must not be saved. */
+    AcceptedFiles preview(Map<String, String> files, Check check) {
+        var preview = new AcceptedFiles(this);
+        preview.update(files, check);
+        return preview;
+    }
+
+    /** Returns the accepted content by path. */
+    Map<String, String> texts() {
+        return texts.stringPropertyNames().stream().collect(Collectors.toMap(path -> path, texts::getProperty));
     }
 
     private static Layer layer(String path, String bytes) throws BadSettingsException {

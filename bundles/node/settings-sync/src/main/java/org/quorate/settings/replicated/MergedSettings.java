@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -143,6 +144,13 @@ final class MergedSettings {
         values.forEach(
                 (key, candidates) -> properties.put(key, candidates.getFirst().value()));
         return properties;
+    }
+
+    boolean hasSameProperties(MergedSettings other) {
+        var own = properties();
+        var others = other.properties();
+        return own.keySet().equals(others.keySet())
+                && own.keySet().stream().allMatch(key -> Objects.deepEquals(own.get(key), others.get(key)));
     }
 
     /** Returns the invalid values and the exposed secrets. */

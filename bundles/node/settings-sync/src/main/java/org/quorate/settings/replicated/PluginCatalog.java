@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -130,5 +131,13 @@ final class PluginCatalog {
                                         + " are ignored, because that is not the PID of a plugin")))
                 .map(problem -> Finding.ofCluster(Severity.WARNING, problem, "ask the vendor to correct the plugin"))
                 .toList();
+    }
+
+    /** Returns the ids of the installed bundles that use a PID. */
+    Set<Long> users(String pid) {
+        return bundles.entrySet().stream()
+                .filter(bundle -> bundle.getValue().uses(pid))
+                .map(bundle -> bundle.getKey().getBundleId())
+                .collect(Collectors.toSet());
     }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -46,12 +48,18 @@ public final class PluginSettings implements EventHook {
     record State(MergedSettings settings, boolean used, List<Finding> problems) {}
 
     private final NodeSettings node;
-    private final AcceptedFiles files;
+    private final Admission files;
     private final PluginCatalog catalog;
     private final ConfigurationEvents events;
     private final Refresher refresher = new Refresher("quorate-plugin-settings", this::refresh);
     private List<SettingsFolder> directories = List.of();
     private Set<Finding> problems = Set.of();
+
+    /** Is notified after each refresh. Without it, changes apply untested. */
+    private Optional<Runnable> gate = Optional.empty();
+
+    /** The version of the cluster file system when the files were last read. */
+    private long readVersion;
 
     /** Applies the settings of the plugins that are already installed. */
     @Activate
@@ -61,7 +69,7 @@ public final class PluginSettings implements EventHook {
             @Reference ConfigurationAdmin admin,
             @Reference ConfigurationEvents events) {
         node = new NodeSettings(admin, new BundleDefaults(context));
-        files = new AcceptedFiles(home.state().resolve("plugin-settings"));
+        files = new Admission(home.state(), this::check);
         catalog = new PluginCatalog(context);
         this.events = events;
         for (var bundle : context.getBundles()) {
@@ -88,6 +96,7 @@ public final class PluginSettings implements EventHook {
         if (event.getType() == BundleEvent.STARTING || event.getType() == BundleEvent.LAZY_ACTIVATION) {
             var declarations = PluginDeclarations.of(bundle);
             synchronized (this) {
+                refresh(); // a new plugin starts with the current files; its installation passes the gate
                 catalog.starting(bundle, declarations);
                 events.forgetDeletions(declarations::uses);
                 refresh();
@@ -142,13 +151,15 @@ public final class PluginSettings implements EventHook {
                 .filter(problem -> !problems.contains(problem))
                 .forEach(problem -> LOG.log(Level.WARNING, "{0}; {1}", problem.message(), problem.remedy()));
         problems = found;
+        gate.ifPresent(Runnable::run);
         return found;
     }
 
-    private void read() {
+    private void read() throws IOException {
         if (directories.isEmpty()) {
             return;
         }
+        long version = directories.getFirst().tree().status().version();
         // A change can move keys from one file to another, so two readings must agree.
         Map<String, String> current = Map.of();
         try {
@@ -159,13 +170,61 @@ public final class PluginSettings implements EventHook {
             LOG.log(Level.DEBUG, "the settings of plugins cannot be read now; the previous ones stay active", e);
             return;
         }
-        files.update(current, (pid, key, value) -> {
-            try {
-                new MergedSettings(pid, catalog.described(pid), ownLayers(pid)).check(key, value);
-            } catch (IOException e) {
-                throw new BadSettingsException("cannot be checked: " + e.getMessage());
-            }
-        });
+        files.update(current, (pid, active, next) -> gate.isPresent() && differs(pid, active, next));
+        readVersion = version;
+    }
+
+    private void check(String pid, String key, Object value) throws BadSettingsException {
+        try {
+            new MergedSettings(pid, catalog.described(pid), ownLayers(pid)).check(key, value);
+        } catch (IOException e) {
+            throw new BadSettingsException("cannot be checked: " + e.getMessage());
+        }
+    }
+
+    /** A factory configuration has an effect even without keys. */
+    private boolean differs(String pid, List<Layer> active, List<Layer> next) throws IOException {
+        return catalog.has(pid)
+                && (active.isEmpty() != next.isEmpty() || !merged(pid, active).hasSameProperties(merged(pid, next)));
+    }
+
+    private MergedSettings merged(String pid, List<Layer> replicated) throws IOException {
+        var layers = ownLayers(pid);
+        layers.addAll(replicated);
+        return new MergedSettings(pid, catalog.described(pid), layers);
+    }
+
+    /** Sets the callback that tests the pending changes. It must not block. */
+    synchronized void gateWith(Optional<Runnable> callback) {
+        gate = callback;
+        refresher.run();
+    }
+
+    /** Returns whether an installed plugin would receive other values with this content of the PID's files. */
+    synchronized boolean wouldChange(String pid, Map<String, String> content) throws IOException {
+        return differs(pid, files.layers(pid), files.preview(pid, content));
+    }
+
+    /** Returns the ids of the bundles that use a PID. */
+    synchronized Set<Long> users(String pid) {
+        return catalog.users(pid);
+    }
+
+    synchronized <T> T ask(Function<Admission, T> question) {
+        return question.apply(files);
+    }
+
+    /** Changes what is admitted, and applies the result. */
+    synchronized void change(Consumer<Admission> change) {
+        change.accept(files);
+        refresh();
+    }
+
+    /** Returns empty while a change is undecided, or the files cannot be read. */
+    synchronized Optional<Verdict> verdict() {
+        return files.isSettled() && !directories.isEmpty()
+                ? Optional.of(new Verdict(readVersion, files.refusals()))
+                : Optional.empty();
     }
 
     private Map<String, String> contents() throws TreeException {

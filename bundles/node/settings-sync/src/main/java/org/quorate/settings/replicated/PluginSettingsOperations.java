@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.input.LimitedInput;
 import org.quorate.node.NodeIdentity;
 import org.quorate.operations.AuditTrail;
@@ -60,6 +63,9 @@ public final class PluginSettingsOperations implements OperationProvider {
     private final ClusterStatus status;
     private final AuditTrail audit;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable SettingsTrials trials;
+
     /** Creates the operations. */
     @Activate
     public PluginSettingsOperations(
@@ -97,7 +103,8 @@ public final class PluginSettingsOperations implements OperationProvider {
         return view(pid.value());
     }
 
-    @Operation("Change settings of a plugin on all nodes.\nAll keys are checked, and take effect together.")
+    @Operation(
+            "Change settings of a plugin on all nodes.\nAll keys are checked, and take effect together. The change is rolled back if it fails the health gate.")
     @Route(value = "PUT /cluster/plugin-settings/{pid}", fixed = "secret")
     @Command(value = "plugin settings set {pid} {set...}", view = "values")
     @Allowed(ROOT_EQUIVALENT)
@@ -133,7 +140,7 @@ public final class PluginSettingsOperations implements OperationProvider {
             assignments.addSecrets(secret, input(context));
         }
         var change = assignments.change(reset);
-        store(target, settings, _ -> change, pid.contains("~"));
+        store(context, target, settings, _ -> change, pid.contains("~"));
         // The record of the call itself has no keys, because its arguments may be secret.
         audit.completed(
                 "settings",
@@ -148,12 +155,14 @@ public final class PluginSettingsOperations implements OperationProvider {
     @Command(value = "plugin settings reset {pid} {key...}", view = "values")
     @Allowed(ROOT_EQUIVALENT)
     public SettingsView reset(
+            OperationContext context,
             Target target,
             @Field(value = "keys to reset (default: all)", optional = true, pattern = "[^=]+", rule = KEY_RULE)
                     List<String> key)
             throws IOException, TreeException, InterruptedException {
         var pid = target.pid().value();
         store(
+                context,
                 target,
                 settings(pid, false),
                 stored -> new SettingsChange(Map.of(), key.isEmpty() ? List.copyOf(stored) : key),
@@ -200,19 +209,24 @@ public final class PluginSettingsOperations implements OperationProvider {
 
     /** @param keepEmpty whether the file remains without keys, as it must for a factory configuration */
     private void store(
+            OperationContext context,
             Target target,
             MergedSettings settings,
             Function<Set<String>, SettingsChange> changeOfKeys,
             boolean keepEmpty)
-            throws TreeException, InterruptedException {
+            throws TreeException, InterruptedException, IOException {
         var scope = new Scope(target.node());
         if (!Scope.all(tree).contains(scope)
                 && status.nodes().stream().noneMatch(node -> target.node().equals(Optional.of(node.name())))) {
             throw OperationException.notFound("node '" + target.node().orElseThrow() + "'");
         }
         try {
-            new StoredSettings(tree, scope, target.pid().value())
-                    .update(
+            var untested = new GatedUpdate(
+                            new StoredSettings(tree, scope, target.pid().value()),
+                            Optional.ofNullable(trials),
+                            status,
+                            self)
+                    .run(
                             before -> {
                                 var change = changeOfKeys.apply(before.keys());
                                 for (var key : change.reset()) {
@@ -237,6 +251,8 @@ public final class PluginSettingsOperations implements OperationProvider {
                                 return steps;
                             },
                             keepEmpty);
+            untested.forEach(node ->
+                    context.warn(node + " has not tested the settings yet; 'quorate doctor' shows if it refuses them"));
         } catch (BadSettingsException e) {
             throw OperationException.conflict(e.getMessage());
         }

@@ -1,11 +1,15 @@
 package org.quorate.settings.replicated;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -14,30 +18,48 @@ import org.quorate.tree.TreeException;
 record StoredSettings(ClusterTree tree, Scope scope, String pid) {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Replaces the files with each of the states that the plan returns, under a cluster lock. */
-    void update(Function<SettingsChange.Stored, List<SettingsChange.Stored>> plan, boolean keepEmpty)
+    /** Replaces the files with each of the states that the plan returns, under a cluster lock. Returns the version of the last write, or 0. */
+    long update(Function<SettingsChange.Stored, List<SettingsChange.Stored>> plan, boolean keepEmpty)
             throws BadSettingsException, TreeException, InterruptedException {
         try (var _ = tree.lock("plugin-settings", LOCK_TIMEOUT)) {
             ClusterTree.await(tree.sync());
             var current = read();
+            long version = 0;
             for (var next : plan.apply(current)) {
                 if (!next.hidden().equals(current.hidden())) {
-                    write(scope.privateDirectory(), next.hidden(), keepEmpty);
+                    version = Math.max(version, write(scope.privateDirectory(), next.hidden(), keepEmpty));
                 }
                 if (!next.open().equals(current.open())) {
-                    write(scope.publicDirectory(), next.open(), false);
+                    version = Math.max(version, write(scope.publicDirectory(), next.open(), false));
                 }
                 current = next;
             }
             if (current.hidden().isEmpty()) {
-                write(scope.privateDirectory(), current.hidden(), keepEmpty);
+                version = Math.max(version, write(scope.privateDirectory(), current.hidden(), keepEmpty));
             }
             if (current.open().isEmpty()) {
-                write(scope.publicDirectory(), current.open(), false);
+                version = Math.max(version, write(scope.publicDirectory(), current.open(), false));
             }
+            return version;
         } catch (TreeException e) {
             throw e.whileChanging("the settings of " + pid);
         }
+    }
+
+    /** Returns the content of a PID's files by path, as it would be after an update to a state. */
+    Map<String, String> edited(Map<String, String> content, SettingsChange.Stored state, boolean keepEmpty) {
+        var edited = new HashMap<>(content);
+        Map.of(scope.publicDirectory(), state.open(), scope.privateDirectory(), state.hidden())
+                .forEach((directory, object) -> {
+                    var path = Scope.file(directory, pid);
+                    edited.remove(path);
+                    if (!object.isEmpty() || (keepEmpty && Scope.isPrivate(path))) {
+                        edited.put(
+                                path,
+                                new String(LocalSettingsFile.format(object).getBytes(UTF_8), ISO_8859_1));
+                    }
+                });
+        return edited;
     }
 
     boolean exists() {
@@ -60,14 +82,18 @@ record StoredSettings(ClusterTree tree, Scope scope, String pid) {
         }
     }
 
-    private void write(String directory, JsonObject content, boolean keepEmpty)
+    private long write(String directory, JsonObject content, boolean keepEmpty)
             throws TreeException, InterruptedException {
         var path = Scope.file(directory, pid);
         if (keepEmpty || !content.isEmpty()) {
             tree.makeFolders(directory);
-            ClusterTree.await(tree.put(path, LocalSettingsFile.format(content).getBytes(UTF_8)));
-        } else if (tree.has(path)) {
-            ClusterTree.await(tree.delete(path));
+            return await(tree.put(path, LocalSettingsFile.format(content).getBytes(UTF_8)));
         }
+        return tree.has(path) ? await(tree.delete(path)) : 0;
+    }
+
+    private static long await(CompletableFuture<Long> change) throws TreeException, InterruptedException {
+        ClusterTree.await(change);
+        return change.join();
     }
 }
