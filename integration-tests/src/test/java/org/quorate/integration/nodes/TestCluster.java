@@ -54,6 +54,11 @@ final class TestCluster implements AutoCloseable {
         return launch(folder, configuration(2, "udpu", TOKEN_MILLIS), "--no-mount");
     }
 
+    /** Starts two nodes with mounts and the REST API. */
+    static TestCluster startTwoWithRest(Path folder, String transport) throws IOException, InterruptedException {
+        return launch(folder, configuration(2, transport, TOKEN_MILLIS));
+    }
+
     /** Starts three nodes that serve the REST API until they are restarted. */
     static TestCluster startWithRest(Path folder) throws IOException, InterruptedException {
         return launch(folder, configuration(NODES, "udpu", TOKEN_MILLIS));
@@ -284,23 +289,29 @@ final class TestCluster implements AutoCloseable {
      * Restarts a node with an environment variable, as {@code NAME=VALUE}. Like the nodes of the demo, it gets its own session. The kernel
      * divides processor time among sessions (see autogroup in sched(7)), so it would otherwise starve beside the nodes of other tests.
      */
-    void restartWith(int node, String variable) throws IOException {
+    void restartWith(int node, String variable, String... options) throws IOException {
+        var arguments = new ArrayList<>(List.of(
+                "env",
+                variable,
+                program.path().toString(),
+                "node",
+                "--home",
+                home(node).toString(),
+                "--name",
+                "n" + node,
+                "--mount",
+                mount(node).toString()));
+        arguments.addAll(List.of(options));
         var process = new Program(Path.of("/usr/bin/setsid"))
-                .start(
-                        home(node).resolve("log/restarted.log"),
-                        "env",
-                        variable,
-                        program.path().toString(),
-                        "node",
-                        "--home",
-                        home(node).toString(),
-                        "--name",
-                        "n" + node,
-                        "--mount",
-                        mount(node).toString());
+                .start(home(node).resolve("log/restarted.log"), arguments.toArray(String[]::new));
         restarted.add(process);
         lastRestart.put(node, process);
         stoppedByTest.remove(node);
+    }
+
+    /** Starts a node again, with the REST API on a free port. */
+    void restartWithRest(int node) throws IOException {
+        restartWith(node, "PATH=" + System.getenv("PATH"), "--rest", "127.0.0.1:0");
     }
 
     /** Tests whether a node has exited although neither {@link #kill} nor {@link #end} has stopped it. */

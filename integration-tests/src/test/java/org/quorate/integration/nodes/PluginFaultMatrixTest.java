@@ -1,0 +1,40 @@
+package org.quorate.integration.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each extension point, with each fault. */
+@Tag("system")
+class PluginFaultMatrixTest extends FaultMatrix {
+    /** Their calls come only from users, and none is known to be free of effects. A fault fails that call alone. */
+    private static final Set<String> NOT_CALLED =
+            Set.of("com.example.shellcommand", "com.example.restresource", "com.example.page", "com.example.peer");
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        startCluster(directory, "sharedport", extensions());
+    }
+
+    static Stream<Arguments> cases() {
+        return extensions().keySet().stream()
+                .filter(name -> name.matches(System.getProperty("matrix.bundles", ".*")))
+                .flatMap(name -> Stream.of(BundleFault.values()).map(fault -> Arguments.of(name, fault)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void aFaultyPluginIsRolledBackOnTheFirstNode(String name, BundleFault fault) throws Exception {
+        boolean inCall = fault == BundleFault.THROWING_CALL || fault == BundleFault.HANG;
+
+        assertThat(isRefused(name, deployed(name), fault)).isEqualTo(!inCall || !NOT_CALLED.contains(name));
+    }
+}
