@@ -29,4 +29,12 @@ public interface RingControl {
     default Optional<String> checkTransport(String name) {
         return Optional.empty();
     }
+
+    /**
+     * Returns why the ring has not completed the change to the active configuration, such as the members that it does not reach over a new
+     * transport. The result is empty once this node has seen all members switch. May block for a few seconds.
+     */
+    default Optional<String> pendingChange() {
+        return Optional.empty();
+    }
 }

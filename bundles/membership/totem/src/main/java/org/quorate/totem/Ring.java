@@ -143,6 +143,11 @@ public final class Ring {
         detector.enable(enabled);
     }
 
+    /** Sets {@link RingSettings#areaBytes} for later messages, which {@link RingEvent.Reconfigured} leaves as it is. */
+    public void resizePackets(int areaBytes) {
+        path.resizePackets(areaBytes);
+    }
+
     /** Keeps this node in an operational ring beyond {@code fail_recv_const} for as long as the condition holds. */
     public void deferReceiveFailureWhile(BooleanSupplier condition) {
         defersReceiveFailure = condition;

@@ -18,7 +18,6 @@ import org.quorate.totem.pack.SendQueue;
 /** What happens on a visit of the token, and what it is about: the packets received, to be sent, and delivered. */
 final class TokenPath {
     private final int self;
-    private final int areaBytes;
     private final List<RingEffect> effects;
     private final Peers peers;
     private final FlowControl flow;
@@ -26,6 +25,7 @@ final class TokenPath {
     private final TokenHold hold;
     private final SendQueue normal;
     private RingSettings settings;
+    private int areaBytes;
     private SendQueue synchronising;
     private boolean isSynchronising = true;
 
@@ -72,6 +72,12 @@ final class TokenPath {
         settings = next;
         flow.use(next.windowSize(), next.maxMessages());
         hold.use(next);
+    }
+
+    void resizePackets(int nextAreaBytes) {
+        areaBytes = nextAreaBytes;
+        normal.resize(areaBytes);
+        synchronising.resize(areaBytes);
     }
 
     TokenHold hold() {

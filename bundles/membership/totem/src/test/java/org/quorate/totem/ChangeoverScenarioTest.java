@@ -45,6 +45,12 @@ class ChangeoverScenarioTest {
             changeover.loaded(key);
         }
 
+        void loadTransport(long transport) {
+            next = transport;
+            accepts = Set.of(sends, transport);
+            changeover.loaded(transport, keys.keySet());
+        }
+
         /** It was started with that key. */
         void has(long key) {
             next = key;
@@ -246,6 +252,45 @@ class ChangeoverScenarioTest {
         cluster.node(3).crash();
         cluster.advanceMillis(20_000);
         assertAllHave(cluster, NEW);
+    }
+
+    /** The node has announced the change in a full ring, and is the only member when the announcement is repeated. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void aMinorityDoesNotSwitchToWhatWouldCutItOff(long seed) {
+        var cluster = ring(seed, 3);
+        cluster.advanceMillis(SETTLE_MILLIS);
+        keys(3).loadTransport(NEW);
+        cluster.advanceMillis(seed * seed);
+
+        cluster.cut(3, 1);
+        cluster.cut(3, 2);
+        cluster.advanceMillis(20_000);
+        assertThat(cluster.node(3).members).containsExactly(3);
+        cluster.heal();
+        cluster.advanceMillis(30_000);
+
+        assertThat(keys(3).steps).isEmpty();
+        assertThat(cluster.node(1).members).containsExactly(1, 2, 3);
+        keys(1).loadTransport(NEW);
+        keys(2).loadTransport(NEW);
+        cluster.advanceMillis(1000);
+        assertAllHave(cluster, NEW);
+    }
+
+    @Test
+    void aMemberThatMayRunCorosyncIsAwaitedForATransport() {
+        var cluster = ring(6, 3);
+        cluster.leaveNoMark.add(3);
+        cluster.seeNoMark.add(3);
+        cluster.advanceMillis(SETTLE_MILLIS);
+
+        keys(1).loadTransport(NEW);
+        keys(2).loadTransport(NEW);
+        cluster.advanceMillis(SETTLE_MILLIS);
+
+        assertThat(keys(1).steps).isEmpty();
+        assertThat(keys(1).changeover.waitsFor()).containsExactly(3);
     }
 
     @Test

@@ -176,7 +176,7 @@ public final class Planner {
         raisedFirst("seqno_unchanged_const", from.seqnoUnchangedConst(), to.seqnoUnchangedConst());
         set(AT_ONCE, "miss_count_const", from.missCountConst(), to.missCountConst());
         set(AT_ONCE, "link_mode", from.linkMode(), to.linkMode());
-        set(RESTART, "netmtu", from.netMtuBytes(), to.netMtuBytes());
+        set(sameTransport() ? RESTART : TOGETHER, "netmtu", from.netMtuBytes(), to.netMtuBytes());
     }
 
     private static String detection(Configured configured) {

@@ -236,7 +236,7 @@ class PlannerTest {
         var clear = ONE_LINK.replaceAll(" *crypto_.*\n", "");
         assertThat(plan(clear, text -> text.replace("version: 2", "version: 2\n  transport: udpu")))
                 .contains("all together: exchange the transport: knet -> udpu")
-                .contains("at the next start: set netmtu: 65536 -> 1500");
+                .contains("all together: set netmtu: 65536 -> 1500");
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.config.plan.Relocation;
 import org.quorate.spi.transport.Transport;
@@ -38,6 +38,9 @@ final class LiveSettings implements Changeover.Steps {
 
     private boolean turned;
 
+    /** Why the last settings are not used; null if they are, or still may be. */
+    private @Nullable String refusal;
+
     LiveSettings(RingHost host, Wire wire, NodeSettings settings, Transports transports) {
         this.host = host;
         this.wire = wire;
@@ -56,8 +59,21 @@ final class LiveSettings implements Changeover.Steps {
         return next != null || waiting != null || changeover.isUnderWay();
     }
 
+    /** Returns why the ring does not use the last settings yet; empty if it does. */
+    Optional<String> pending() {
+        if (refusal != null) {
+            return Optional.of(refusal);
+        }
+        var wanted = next;
+        if (wanted == null) {
+            return Optional.empty();
+        }
+        return obstacle(wanted).or(() -> Optional.of("the members have not completed the switch"));
+    }
+
     /** Goes there, from wherever it is. */
     void use(NodeSettings wanted) {
+        refusal = null;
         if (changeover.isUnderWay()) {
             waiting = wanted;
             changeover.takeBack();
@@ -71,7 +87,10 @@ final class LiveSettings implements Changeover.Steps {
         next = null;
         turned = false;
         takesSession = current.relocation(wanted) != Relocation.BY_LINKS || !wire.canUpdate(wanted.links());
-        if (takesSession) {
+        if (takesSession && current.differsOnlyInVersion(wanted)) {
+            host.reconfigureRing(wanted);
+            settle(wanted); // a confirmation or a revert, which a transport without updates need not know of
+        } else if (takesSession) {
             loadBeside(wanted);
         } else {
             loadInPlace(wanted);
@@ -92,11 +111,13 @@ final class LiveSettings implements Changeover.Steps {
         } else {
             next = wanted;
             awaitLinks(wanted, both);
-            host.schedule(PATIENCE, () -> remind(wanted, () -> uncarried(wanted, both)));
+            host.schedule(PATIENCE, () -> remind(wanted));
         }
     }
 
-    private static void refuse(NodeSettings wanted, String why) {
+    private void refuse(NodeSettings wanted, String why) {
+        refusal = why;
+        wire.bridge(false);
         LOG.log(
                 Level.ERROR,
                 "ring: configuration version {0} cannot be applied: {1}; the ring is unchanged",
@@ -109,6 +130,7 @@ final class LiveSettings implements Changeover.Steps {
     private void loadBeside(NodeSettings wanted) {
         if (!wire.isOpen()) {
             wire.expect(wanted.links());
+            adaptPackets(wanted);
             settle(wanted);
             transports.use(wanted.transport());
         } else if (current.relocation(wanted) == Relocation.BY_RESTART) {
@@ -128,7 +150,7 @@ final class LiveSettings implements Changeover.Steps {
             host.reconfigureRing(current.beside(wanted));
             next = wanted;
             awaitOthers(wanted);
-            host.schedule(PATIENCE, () -> remind(wanted, () -> wire.probe(wanted.fingerprint(), host.members())));
+            host.schedule(PATIENCE, () -> remind(wanted));
         }
     }
 
@@ -149,6 +171,7 @@ final class LiveSettings implements Changeover.Steps {
         }
         try {
             wire.openBeside(transport.get(), wanted.transport(), wanted.links());
+            refusal = null;
             return true;
         } catch (IOException e) {
             refuse(wanted, String.valueOf(e.getMessage()));
@@ -166,10 +189,16 @@ final class LiveSettings implements Changeover.Steps {
             return;
         }
         boolean all = wire.probe(wanted.fingerprint(), host.members()).isEmpty();
-        if (all && !changeover.isUnderWay()) {
-            changeover.loaded(wanted.fingerprint());
+        if (!hasMajority(wanted)) {
+            wire.bridge(true); // the other nodes may use either session, and this ring must not decide for them
+        } else if (all && !changeover.isUnderWay()) {
+            changeover.loaded(wanted.fingerprint(), current.staying(wanted));
         }
         host.schedule(LOOK, () -> awaitOthers(wanted));
+    }
+
+    private boolean hasMajority(NodeSettings wanted) {
+        return Changeover.isMajority(host.members(), current.staying(wanted));
     }
 
     /** The bundle of a transport goes. */
@@ -197,30 +226,43 @@ final class LiveSettings implements Changeover.Steps {
         return wanted.uncarried(both, host.members(), host.links());
     }
 
-    private void remind(NodeSettings wanted, Supplier<List<Integer>> unreached) {
+    private void remind(NodeSettings wanted) {
         if (next != wanted || turned) {
             return;
         }
-        var uncarried = unreached.get();
-        var missing = changeover.waitsFor();
-        if (!uncarried.isEmpty()) {
-            LOG.log(
-                    Level.WARNING,
-                    takesSession
-                            ? "ring: configuration version {0} is pending: nothing received yet from {1} on the new"
-                                    + " transport and addresses"
-                            : "ring: configuration version {0} is pending: no link to {1} would remain up; see ring:links",
-                    Long.toUnsignedString(wanted.version()),
-                    wanted.names(uncarried));
-        } else if (!missing.isEmpty()) {
-            LOG.log(
-                    Level.WARNING,
-                    "ring: configuration version {0} is pending: {1} loaded a different configuration; check"
-                            + " corosync.conf and the key there, then run config:reload there",
-                    Long.toUnsignedString(wanted.version()),
-                    wanted.names(missing));
+        obstacle(wanted)
+                .ifPresent(obstacle -> LOG.log(
+                        Level.WARNING,
+                        "ring: configuration version {0} is pending: {1}",
+                        Long.toUnsignedString(wanted.version()),
+                        obstacle));
+        host.schedule(PATIENCE.multipliedBy(6), () -> remind(wanted));
+    }
+
+    private Optional<String> obstacle(NodeSettings wanted) {
+        if (turned) {
+            return Optional.empty();
         }
-        host.schedule(PATIENCE.multipliedBy(6), () -> remind(wanted, unreached));
+        var unreached = takesSession
+                ? wire.probe(wanted.fingerprint(), host.members())
+                : uncarried(wanted, current.beside(wanted));
+        if (!unreached.isEmpty()) {
+            return Optional.of(
+                    takesSession
+                            ? "nothing received yet from " + wanted.names(unreached)
+                                    + " on the new transport and addresses"
+                            : "no link to " + wanted.names(unreached) + " would remain up; see 'quorate ring links'");
+        }
+        if (takesSession && !hasMajority(wanted)) {
+            return Optional.of(
+                    "the switch needs more than half of the nodes in the ring; until then, this node uses both"
+                            + " the old and the new transport and addresses");
+        }
+        var missing = changeover.waitsFor();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(wanted.names(missing) + " loaded a different configuration; check corosync.conf and the"
+                        + " key there, then run 'quorate config reload' there");
     }
 
     @Override
@@ -260,7 +302,15 @@ final class LiveSettings implements Changeover.Steps {
         }
         turned = true;
         wire.turn();
+        adaptPackets(wanted);
         transports.turned(wanted.transport());
+    }
+
+    /** The default of {@code netmtu} depends on the transport. */
+    private void adaptPackets(NodeSettings wanted) {
+        if (!wanted.transport().equals(current.transport())) {
+            host.resizePackets(wanted);
+        }
     }
 
     @Override
@@ -293,6 +343,8 @@ final class LiveSettings implements Changeover.Steps {
     }
 
     private void settle(NodeSettings wanted) {
+        wire.bridge(false);
+        refusal = null;
         next = null;
         current = wanted;
         changeover.uses(wanted.fingerprint());

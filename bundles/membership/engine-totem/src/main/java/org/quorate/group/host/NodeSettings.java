@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -80,6 +81,33 @@ record NodeSettings(long version, RingSettings ring, TransportSettings links, St
     private Map<Integer, SortedMap<Integer, InetSocketAddress>> places() {
         return links.nodes().stream()
                 .collect(Collectors.toMap(TransportSettings.Node::nodeId, TransportSettings.Node::addresses));
+    }
+
+    boolean differsOnlyInVersion(NodeSettings other) {
+        return withoutVersion().equals(other.withoutVersion());
+    }
+
+    private NodeSettings withoutVersion() {
+        var options = new TreeMap<>(links.options());
+        options.remove("config_version");
+        return new NodeSettings(
+                0,
+                ring,
+                new TransportSettings(
+                        links.localNodeId(),
+                        links.nodes(),
+                        links.netMtuBytes(),
+                        links.tokenMillis(),
+                        links.linkMode(),
+                        links.encryption(),
+                        options),
+                transport,
+                heartbeats);
+    }
+
+    /** Returns the ids of the nodes that both these settings and the next ones list. */
+    Set<Integer> staying(NodeSettings next) {
+        return places().keySet().stream().filter(next.places()::containsKey).collect(Collectors.toSet());
     }
 
     /** These settings, as long as some still send with the key of the others. */

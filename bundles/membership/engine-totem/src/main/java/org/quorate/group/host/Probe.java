@@ -40,6 +40,11 @@ final class Probe {
         return frame.remaining() == BYTES && frame.get(at + TYPE_AT) == TYPE && frame.getShort(at) == MAGIC;
     }
 
+    /** Returns whether the frame begins with the header of Totem, so that {@link #sender} applies. */
+    static boolean hasSender(ByteBuffer frame) {
+        return frame.remaining() >= SETTINGS_AT && frame.getShort(frame.position()) == MAGIC;
+    }
+
     static int sender(ByteBuffer frame) {
         return frame.getInt(frame.position() + NODE_AT);
     }

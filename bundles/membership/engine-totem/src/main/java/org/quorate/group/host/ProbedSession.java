@@ -23,6 +23,7 @@ final class ProbedSession implements FrameReceiver {
     private final Predicate<ProbedSession> isActive;
     private final TransportSession session;
     private final Set<Integer> heard = new HashSet<>();
+    private final Set<Integer> senders = new HashSet<>();
     private long asked;
     private boolean carrying;
 
@@ -42,7 +43,7 @@ final class ProbedSession implements FrameReceiver {
         this.session = opener.open(transport, settings, this);
     }
 
-    /** Opens a session. {@code isActive} tells whether the ring currently sends on it. */
+    /** Opens a session. {@code isActive} tells whether the ring currently sends only on it. */
     static ProbedSession open(
             SessionOpener opener,
             String name,
@@ -85,10 +86,14 @@ final class ProbedSession implements FrameReceiver {
         session.flush();
     }
 
-    /** Returns the nodes from which no probe with the same fingerprint has arrived on this session. */
-    List<Integer> unheard(int self, Collection<Integer> nodes) {
+    /**
+     * Returns the nodes from which no probe with the same fingerprint has arrived on this session.
+     *
+     * @param anyFrame whether ring frames count too; a node that has switched already sends no probes
+     */
+    List<Integer> unheard(int self, Collection<Integer> nodes, boolean anyFrame) {
         return nodes.stream()
-                .filter(node -> node != self && !heard.contains(node))
+                .filter(node -> node != self && !heard.contains(node) && !(anyFrame && senders.contains(node)))
                 .toList();
     }
 
@@ -102,9 +107,21 @@ final class ProbedSession implements FrameReceiver {
     public void received(ByteBuffer frame) {
         if (!Probe.isOne(frame)) {
             carrying = true;
+            if (asked != 0 && !isActive.test(this)) {
+                noteSender(frame);
+            }
             receiver.received(frame);
         } else if (asked != 0 && Probe.fingerprint(frame) == asked) {
             heard.add(Probe.sender(frame));
+        }
+    }
+
+    private void noteSender(ByteBuffer frame) {
+        if (Probe.hasSender(frame)) {
+            int sender = Probe.sender(frame);
+            if (settings.nodes().stream().anyMatch(node -> node.nodeId() == sender)) {
+                senders.add(sender);
+            }
         }
     }
 

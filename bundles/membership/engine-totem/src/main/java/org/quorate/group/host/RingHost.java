@@ -361,6 +361,14 @@ final class RingHost implements Executive.Host {
                 .join();
     }
 
+    /** As {@link org.quorate.ring.RingControl#pendingChange}. */
+    Optional<String> pendingChange() {
+        var pending = new CompletableFuture<Optional<String>>();
+        execute(() -> pending.complete(live.pending()));
+        return pending.completeOnTimeout(Optional.of("the ring does not respond"), 5, TimeUnit.SECONDS)
+                .join();
+    }
+
     private Optional<String> tryBeside(Transport transport, String name) {
         if (wire.isOpen() && isSynchronised() && isMixed()) {
             return Optional.of(
@@ -605,6 +613,10 @@ final class RingHost implements Executive.Host {
         executive.ring().useHeartbeats(next.heartbeats());
         relayLog.useTokenTimeout(next.ring().tokenNanos());
         event(new RingEvent.Reconfigured(next.ring()));
+    }
+
+    void resizePackets(NodeSettings next) {
+        executive.ring().resizePackets(next.ring().areaBytes());
     }
 
     private void transportChanging() {

@@ -470,6 +470,16 @@ public final class TotemGroups
     }
 
     @Override
+    public Optional<String> pendingChange() {
+        synchronized (this) {
+            if (awaiting != null) {
+                return Optional.of("no bundle provides transport " + awaiting.transport());
+            }
+        }
+        return host.pendingChange();
+    }
+
+    @Override
     public boolean kill(int nodeId, String reason) {
         boolean member = host.status().members().contains(nodeId);
         if (member) {

@@ -50,6 +50,9 @@ final class Wire {
     /** Which of the two that is. */
     private boolean turned;
 
+    /** Whether the ring also sends on the session that is to follow. */
+    private boolean bridging;
+
     /** Why the last attempt to open a session failed; null once one is open. */
     private volatile @Nullable OpenFailure failure;
 
@@ -144,9 +147,13 @@ final class Wire {
     }
 
     private ProbedSession open(Transport next, String nextName, TransportSettings with) throws IOException {
-        var opened = ProbedSession.open(opener, nextName, next, with, receiver, session -> session == active);
+        var opened = ProbedSession.open(opener, nextName, next, with, receiver, this::isOnlySender);
         LOG.log(Level.INFO, "transport {0}: open", nextName);
         return opened;
+    }
+
+    private boolean isOnlySender(ProbedSession session) {
+        return session == active && bridge() == null;
     }
 
     /** Whether {@link #update} can lead to these settings. */
@@ -200,7 +207,16 @@ final class Wire {
             return List.copyOf(members);
         }
         following.ask(settings.localNodeId(), fingerprint);
-        return following.unheard(settings.localNodeId(), members);
+        return following.unheard(settings.localNodeId(), members, bridging);
+    }
+
+    /** Sets whether the ring sends on both sessions until the {@link #turn}, so that it merges with nodes that use either. */
+    void bridge(boolean on) {
+        bridging = on;
+    }
+
+    private @Nullable ProbedSession bridge() {
+        return bridging && !turned ? beside : null;
     }
 
     /** From now on all is sent by the session beside, and the present one only receives. */
@@ -344,7 +360,7 @@ final class Wire {
         var current = active;
         var other = beside;
         if (current != null) {
-            long most = other == null ? timeoutNanos : turned ? TURN_NANOS : LOOK_NANOS;
+            long most = other == null ? timeoutNanos : turned || bridging ? TURN_NANOS : LOOK_NANOS;
             current.session().receive(Math.min(timeoutNanos, most));
         }
         if (other != null && other == beside) {
@@ -359,6 +375,10 @@ final class Wire {
         if (current != null) {
             current.session().broadcast(encode(frame));
         }
+        var second = bridge();
+        if (second != null) {
+            second.session().broadcast(encode(frame));
+        }
     }
 
     /** To one other, at once. */
@@ -366,14 +386,22 @@ final class Wire {
         var current = active;
         if (current != null) {
             current.session().send(node, encode(frame));
-            current.session().flush();
         }
+        var second = bridge();
+        if (second != null) {
+            second.session().send(node, encode(frame));
+        }
+        flush();
     }
 
     void flush() {
         var current = active;
         if (current != null) {
             current.session().flush();
+        }
+        var second = bridge();
+        if (second != null) {
+            second.session().flush();
         }
     }
 

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.group.GroupMember;
 import org.quorate.ring.RingId;
 import org.quorate.spi.transport.Encryption;
@@ -296,14 +298,92 @@ class LiveSettingsTest {
 
     @Test
     void aTransportIsTakenAlsoByWhoIsToldWhileTheRingForms() throws Exception {
-        // A node that is still alone may switch first. The others then need several token timeouts to continue without
-        // it.
-        int tokenMillis = 2000;
-        begin(new Plan(1, Set.of(0), OLD, tokenMillis, "memory"));
-        use(new Plan(2, Set.of(0), OLD, tokenMillis, "other"));
+        begin(Plan.with(1, Set.of(0), OLD));
+
+        use(new Plan(2, Set.of(0), OLD, TOKEN_MILLIS, "other"));
         awaitTransport("other");
         awaitRing();
         turn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNodeThatIsOrBecomesAloneKeepsItsTransport(boolean aloneFirst) throws Exception {
+        start(withShortTimeout(1, "memory"));
+        var next = withShortTimeout(2, "other").of(3);
+        if (!aloneFirst) {
+            hosts.get(2).use(next);
+            other.awaitSessions(1);
+        }
+        isolate(3);
+        if (aloneFirst) {
+            hosts.get(2).use(next);
+        }
+        // These messages follow the node's own announcements in the order.
+        for (int sent = 1; sent <= 10; sent++) {
+            processes.get(2).send(DEADLINE, ByteBuffer.wrap(new byte[1]));
+            recorders.get(2).awaitMessages(sent);
+        }
+
+        network.silent.clear();
+
+        awaitRing();
+        assertThat(transports.used()).isEmpty();
+        assertThat(hosts)
+                .allSatisfy(host -> assertThat(host.status().transport()).contains("memory"));
+    }
+
+    @Test
+    void aNodeThatWasAloneFollowsTheMajorityThatHasSwitched() throws Exception {
+        start(withShortTimeout(1, "memory"));
+        other.silent.add(3);
+        isolate(3);
+        use(withShortTimeout(2, "other"));
+        network.awaitSessions(1);
+        assertThat(hosts.get(2).status().transport()).contains("memory");
+
+        other.silent.clear();
+
+        awaitTransport("other");
+        awaitRing();
+        turn();
+    }
+
+    @Test
+    void nodesThatAreAllAloneMeetOnTheNewTransportAndSwitch() throws Exception {
+        start(withShortTimeout(1, "memory"));
+        network.silent.addAll(Set.of(1, 2, 3));
+        for (var recorder : recorders) {
+            recorder.awaitMembers(1);
+        }
+
+        use(withShortTimeout(2, "other"));
+
+        awaitTransport("other");
+        awaitRing();
+        turn();
+    }
+
+    @Test
+    void aNewVersionAloneNeedsNoSecondSession() throws Exception {
+        network.updatable = false;
+        start(Plan.with(1, Set.of(0), OLD));
+
+        hosts.getFirst().use(Plan.with(2, Set.of(0), OLD).of(1));
+
+        assertThat(hosts.getFirst().pendingChange()).isEmpty();
+        assertThat(network.sessions()).isEqualTo(3);
+    }
+
+    private static Plan withShortTimeout(long version, String transport) {
+        return new Plan(version, Set.of(0), OLD, 1000, transport);
+    }
+
+    private void isolate(int node) throws InterruptedException {
+        network.silent.add(node);
+        for (int id = 1; id <= 3; id++) {
+            recorders.get(id - 1).awaitMembers(id == node ? 1 : 2);
+        }
     }
 
     @Test

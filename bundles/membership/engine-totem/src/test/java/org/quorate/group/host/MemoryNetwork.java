@@ -98,6 +98,9 @@ final class MemoryNetwork implements Transport {
         notifyAll();
     }
 
+    /** Whether a session can change its settings. */
+    volatile boolean updatable = true;
+
     /** A link on which nothing can be bound. */
     volatile int broken = -1;
 
@@ -170,7 +173,7 @@ final class MemoryNetwork implements Transport {
 
         @Override
         public boolean canUpdate(TransportSettings next) {
-            return true;
+            return updatable;
         }
 
         @Override

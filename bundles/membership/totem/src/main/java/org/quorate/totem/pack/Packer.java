@@ -20,9 +20,9 @@ public final class Packer {
 
     private static final int LAST_FRAGMENT_NUMBER = 255;
 
-    private final byte[] blocks;
-    private final short[] lengths;
     private final Consumer<byte[]> packets;
+    private byte[] blocks;
+    private short[] lengths;
     private int used;
     private int count;
     private int continuation;
@@ -37,6 +37,13 @@ public final class Packer {
         this.blocks = new byte[areaBytes];
         this.lengths = new short[areaBytes];
         this.packets = packets;
+    }
+
+    /** Hands out what is left, and gives the following packets another size. */
+    public void resize(int areaBytes) {
+        flush();
+        blocks = new byte[areaBytes];
+        lengths = new short[areaBytes];
     }
 
     /** Adds a message; its tail may stay here until {@link #flush()}. */

@@ -23,6 +23,11 @@ public final class SendQueue {
         packer = new Packer(areaBytes, waiting::add);
     }
 
+    /** Sets the size of the packets for later messages. */
+    public void resize(int areaBytes) {
+        packer.resize(areaBytes);
+    }
+
     /** Adds a message. */
     public void add(byte[] message) {
         packer.add(message);

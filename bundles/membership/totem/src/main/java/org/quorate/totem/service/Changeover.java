@@ -1,9 +1,11 @@
 package org.quorate.totem.service;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -54,6 +56,9 @@ public final class Changeover {
     private boolean activating;
     private boolean retreating;
 
+    /** The nodes of which a majority must be members before the switch; empty if any ring may switch. */
+    private Set<Integer> electorate = Set.of();
+
     /**
      * Nothing is under way.
      *
@@ -72,8 +77,19 @@ public final class Changeover {
 
     /** This node has loaded another configuration. */
     public void loaded(long next) {
+        loaded(next, Set.of());
+    }
+
+    /**
+     * Reports that this node has loaded a configuration whose switch cuts off every node that does not take part, such as another
+     * transport. All members are awaited, and they switch only in a ring with more than half of the nodes.
+     *
+     * @param nodes the ids of the configured nodes, which must be the same on all members
+     */
+    public void loaded(long next, Set<Integer> nodes) {
+        electorate = Set.copyOf(nodes);
         begin(LOADED, next);
-        if (barrier.getAsBoolean()) {
+        if (awaitsOthers()) {
             steps.say(LOADED, next);
         } else {
             activating = true;
@@ -114,11 +130,28 @@ public final class Changeover {
     public List<Integer> waitsFor() {
         var missing = new ArrayList<Integer>();
         for (int node : members) {
-            if (step != 0 && (node == self || barrier.getAsBoolean()) && !hasSaid(node)) {
+            if (step != 0 && (node == self || awaitsOthers()) && !hasSaid(node)) {
                 missing.add(node);
             }
         }
         return missing;
+    }
+
+    private boolean awaitsOthers() {
+        return !electorate.isEmpty() || barrier.getAsBoolean();
+    }
+
+    /** Returns whether more than half of the nodes are members, or there are no nodes. */
+    public static boolean isMajority(Collection<Integer> members, Set<Integer> nodes) {
+        return nodes.isEmpty() || 2 * members.stream().filter(nodes::contains).count() > nodes.size();
+    }
+
+    /** A minority also follows a member that has switched already, and cannot take that back. */
+    private boolean mayGoOn() {
+        return waitsFor().isEmpty()
+                && (step != LOADED
+                        || isMajority(members, electorate)
+                        || said.values().stream().anyMatch(last -> last.step() > LOADED));
     }
 
     private boolean hasSaid(int node) {
@@ -142,7 +175,7 @@ public final class Changeover {
             if (sender != self && saidFingerprint == fingerprint && saidStep != SETTLED) {
                 steps.say(SETTLED, fingerprint); // started with what the others are about to use
             }
-        } else if (!activating && waitsFor().isEmpty()) {
+        } else if (!activating && mayGoOn()) {
             goOn();
         } else if (retreating && sender == self && saidStep == SETTLED) {
             begin(0, fingerprint);

@@ -40,6 +40,24 @@ class PackerTest {
     }
 
     @Test
+    void laterMessagesHaveTheNewSizeAndNoneIsDamaged() {
+        var packets = new ArrayList<byte[]>();
+        var packer = new Packer(60_000, packets::add);
+        packer.add(message(1, 70_000));
+
+        packer.resize(AREA_BYTES);
+        int before = packets.size();
+        packer.add(message(2, 5000));
+        packer.flush();
+
+        assertThat(packets.subList(before, packets.size()))
+                .allSatisfy(packet -> assertThat(Packer.areaOf(packet)).isLessThanOrEqualTo(AREA_BYTES));
+        assertThat(assemble(packets))
+                .usingElementComparator(Arrays::compare)
+                .containsExactly(message(1, 70_000), message(2, 5000));
+    }
+
+    @Test
     void smallMessagesShareAPacket() {
         var packets = new ArrayList<byte[]>();
         var packer = new Packer(AREA_BYTES, packets::add);
