@@ -1,5 +1,6 @@
 package org.quorate.config;
 
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -22,5 +23,13 @@ public interface SharedConfiguration {
      */
     default ClusterConfig replace(CorosyncConf next) throws ConfigurationException, InterruptedException {
         throw new UnsupportedOperationException("replace");
+    }
+
+    /**
+     * Returns how this node's file has diverged from the replicated one, so that edits of the latter are ignored here, and the remedy. The
+     * result is empty if both agree, if a change is still being applied, and while the node has no current copy of the replicated file.
+     */
+    default Optional<Problem> split() {
+        return Optional.empty();
     }
 }

@@ -11,7 +11,7 @@
  * library as well.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.config;
 

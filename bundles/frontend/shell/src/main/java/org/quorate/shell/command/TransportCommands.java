@@ -1,11 +1,10 @@
 package org.quorate.shell.command;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.Parameter;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
@@ -13,7 +12,8 @@ import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.config.ActiveConfiguration;
-import org.quorate.config.ConfigurationException;
+import org.quorate.config.ClusterTransport;
+import org.quorate.config.ClusterTransport.SwapException;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.shell.result.TransportState;
@@ -30,22 +30,13 @@ public final class TransportCommands {
     private static final String NAME = "transport.name";
 
     private static final String TRANSPORTS = "org.quorate.spi.transport.Transport";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration POLL = Duration.ofMillis(50);
 
     private final Services services;
-    private final Duration timeout;
 
     /** Called by the component runtime. */
     @Activate
     public TransportCommands(BundleContext context) {
-        this(context, TIMEOUT);
-    }
-
-    /** Waits for a switch for the given time. */
-    TransportCommands(BundleContext context, Duration timeout) {
         this.services = new Services(context);
-        this.timeout = timeout;
     }
 
     /** Ordered by name. */
@@ -76,77 +67,40 @@ public final class TransportCommands {
         return property instanceof String[] several ? List.of(several) : List.of(String.valueOf(property));
     }
 
-    /** To be said at each node, in any order; a corosync.conf with another transport in the tree does it at all of them. */
-    @Descriptor("Switches to another transport without interrupting the ring; run it on every node")
+    /** Switches the whole cluster. Repeating it on other nodes, also at the same time, does no harm. */
+    @Descriptor("Switches all nodes to another transport without interrupting the ring")
     @Audited
-    public String swap(@Descriptor("name of the transport") String name) throws CommandFailedException {
+    public String swap(
+            @Descriptor("switch although nodes are offline")
+                    @Parameter(names = "--force", presentValue = "true", absentValue = "false")
+                    boolean force,
+            @Descriptor("name of the transport") String name)
+            throws CommandFailedException {
         if (list().stream().noneMatch(transport -> transport.name().equals(name))) {
-            throw new CommandFailedException("transport " + name + " is not installed; see transport:list");
+            throw new CommandFailedException("transport " + name + " is not installed; see 'quorate transport list'");
         }
-        var before = services.require(ActiveConfiguration.class, "configuration")
+        var configured = services.require(ActiveConfiguration.class, "configuration")
                 .cluster()
                 .totem()
                 .transport();
-        var problem = problem(name);
-        if (problem.isPresent()) {
-            throw new CommandFailedException(
-                    "cannot switch to transport " + name + ": " + problem.get() + "\nnothing was changed");
-        }
-        if (!name.equals(before)) { // a second version on this node alone would not match that of the other nodes
-            write(name, "nothing was changed");
-        }
-        for (long left = timeout.toMillis(); left > 0 && !name.equals(used()); left -= POLL.toMillis()) {
-            pause();
-        }
-        if (name.equals(used())) {
+        var cluster = services.find(ClusterTransport.class);
+        if (cluster.isEmpty() && name.equals(configured) && name.equals(used())) {
             return name + " is in use";
         }
-        problem = problem(name);
-        if (problem.isPresent()) {
-            if (!name.equals(before)) {
-                write(before, "corosync.conf still selects " + name + ", which has failed");
-            }
-            throw new CommandFailedException("cannot switch to transport " + name + ": " + problem.get()
-                    + "\ncorosync.conf selects " + before + "; compare totem.config_version with the other nodes");
-        }
-        return name + " is on standby alongside " + used()
-                + ": the ring switches when all members have it and can reach each other over it; see the node's log";
-    }
-
-    private Optional<String> problem(String name) throws CommandFailedException {
-        return name.equals(used())
-                ? Optional.empty()
-                : services.require(RingControl.class, "built-in ring").checkTransport(name);
-    }
-
-    private void write(String name, String otherwise) throws CommandFailedException {
-        var active = services.require(ActiveConfiguration.class, "configuration");
-        if (active.isOnTrial()) {
-            throw new CommandFailedException(
-                    "a change of corosync.conf awaits confirmation; confirm or revert it first");
-        }
-        long version = active.cluster().configVersion() + 1;
-        var next = active.cluster()
-                .document()
-                .with("totem.transport", name)
-                .with("totem.config_version", Long.toUnsignedString(version));
+        services.require(RingControl.class, "built-in ring");
         try {
-            active.replace(next.text(), "transport:swap");
-        } catch (ConfigurationException e) {
-            throw new CommandFailedException(e.getMessage() + "\n" + otherwise);
+            return cluster.orElseThrow(() -> new SwapException("the cluster file system is not running on this node;"
+                            + " see 'quorate bundle list'\nnothing was changed"))
+                    .swap(name, force);
+        } catch (SwapException e) {
+            throw new CommandFailedException("cannot switch to transport " + name + ":\n" + e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("interrupted; see 'quorate transport list' for the transport in use");
         }
     }
 
     private String used() throws CommandFailedException {
         return services.require(ClusterRing.class, "ring").status().transport().orElse("none");
-    }
-
-    private static void pause() throws CommandFailedException {
-        try {
-            Thread.sleep(POLL);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailedException("interrupted; the transport may still change, see transport:list");
-        }
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -14,6 +15,7 @@ import org.quorate.cluster.operations.ConfigReplies.Trial;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationTrials;
+import org.quorate.config.SharedConfiguration;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.formats.Digest;
@@ -90,7 +92,11 @@ public final class ConfigOperations implements OperationProvider {
                         .map(pending ->
                                 new Trial(pending.version(), pending.remaining().toSeconds(), pending.objections())),
                 service.flatMap(ConfigurationTrials::lastOutcome),
-                active.map(ActiveConfiguration::refused).orElse(List.of()));
+                Stream.concat(
+                                active.map(ActiveConfiguration::refused).orElse(List.of()).stream(),
+                                services.find(SharedConfiguration.class).flatMap(SharedConfiguration::split).stream()
+                                        .map(split -> "the replicated corosync.conf; " + split))
+                        .toList());
     }
 
     List<String> lines(State result) {

@@ -16,19 +16,22 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.health.HealthCheck;
 
-/** Reports a {@code corosync.conf} that is refused, not yet applied, unconfirmed or has warnings. */
+/** Reports a {@code corosync.conf} that is refused, not yet applied, unconfirmed, different from the replicated one, or has warnings. */
 @Component(property = HealthCheck.NAME + "=configuration")
 public final class ConfigurationCheck implements HealthCheck {
     private final ActiveConfiguration configuration;
     private final ConfigurationTrials trials;
     private final NodeHome home;
+    private final Splits splits;
 
     /** Called by the component runtime. */
     @Activate
     public ConfigurationCheck(
             @Reference ActiveConfiguration configuration,
             @Reference ConfigurationTrials trials,
-            @Reference NodeHome home) {
+            @Reference NodeHome home,
+            @Reference Splits splits) {
+        this.splits = splits;
         this.home = home;
         this.configuration = configuration;
         this.trials = trials;
@@ -43,6 +46,9 @@ public final class ConfigurationCheck implements HealthCheck {
                     "configuration not applied: " + problem,
                     "correct corosync.conf, or restart or reload if the change waits for that; see config:status"));
         }
+        splits.find()
+                .ifPresent(split -> findings.add(
+                        Finding.ofNode(Severity.WARNING, split.file() + " " + split.message(), split.nextStep())));
         if (PassiveMode.isBelowProxmox()) {
             findings.addAll(nextStart());
         }

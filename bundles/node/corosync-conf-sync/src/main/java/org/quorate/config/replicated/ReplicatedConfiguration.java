@@ -185,6 +185,12 @@ public final class ReplicatedConfiguration {
                         "{0}: ignored, because its config_version is not higher than the active version {1}; increase it",
                         NAME,
                         version());
+                if (Splits.isCurrent(tree)) {
+                    tellAll(
+                            ClusterLog.ERROR,
+                            NAME + ": ignored, because this node has config_version " + version()
+                                    + "; see 'quorate doctor'");
+                }
             }
         };
         if (configuration.cluster().isNewerThan(ClusterConfig.parse(text, NAME))) {

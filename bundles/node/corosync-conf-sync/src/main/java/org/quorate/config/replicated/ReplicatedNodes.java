@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
 import org.quorate.config.NodeEntry;
 import org.quorate.config.NodelistEdit;
+import org.quorate.config.Problem;
 import org.quorate.config.SharedConfiguration;
 import org.quorate.node.FatalErrors;
 import org.quorate.quorum.Quorum;
@@ -60,6 +62,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
     private final Newcomers newcomers;
     private final Withdrawal withdrawal;
     private final Duration patience;
+    private final Splits splits;
 
     @Reference(
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -84,7 +87,9 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             @Reference ClusterReload reload,
             @Reference OwnWrites ownWrites,
             @Reference ServiceHosts hosts,
+            @Reference Splits splits,
             Config config) {
+        this.splits = splits;
         this.folders = new NodeFolders(tree);
         this.file = new SharedFile(tree, folders, hosts, ownWrites, configuration);
         this.quorum = quorum;
@@ -125,6 +130,11 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
     @Override
     public ClusterConfig replace(CorosyncConf next) throws ConfigurationException, InterruptedException {
         return file.change(_ -> file.checkSuccessor(next).document());
+    }
+
+    @Override
+    public Optional<Problem> split() {
+        return splits.find();
     }
 
     // ---- who comes

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -29,7 +30,9 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Checks and carries out the operator's requests to begin, confirm and revert a trial. */
-@Component(immediate = true)
+@Component(
+        immediate = true,
+        service = {ConfigurationTrials.class, ReplicatedTrials.class})
 public final class ReplicatedTrials implements ConfigurationTrials {
     static final String CONFIRM_WITHOUT_QUORUM =
             "the unconfirmed change reverts by itself when its time expires (see 'pvecm config status');"
@@ -86,20 +89,44 @@ public final class ReplicatedTrials implements ConfigurationTrials {
         }
         try (var _ = file.lock()) {
             file.awaitWritable();
-            var parsed = file.checkSuccessor(next);
-            var participants = participants();
-            configuration.checkTrial(parsed);
-            requireSettled();
-            var trial = new Trial(
-                    ThreadLocalRandom.current().nextLong(),
-                    runner.version(),
-                    parsed.configVersion(),
-                    window,
-                    participants,
-                    next.text());
-            runner.send(new TrialMessage.Start(trial));
-            awaitStart(trial);
+            var _ = beginLocked(next, window);
         }
+    }
+
+    /** As {@link #begin}, for a caller that holds the lock of the {@link #file}. */
+    Trial beginLocked(CorosyncConf next, Duration window) throws ConfigurationException, InterruptedException {
+        var parsed = file.checkSuccessor(next);
+        var participants = participants();
+        configuration.checkTrial(parsed);
+        requireSettled();
+        var trial = new Trial(
+                ThreadLocalRandom.current().nextLong(),
+                runner.version(),
+                parsed.configVersion(),
+                window,
+                participants,
+                next.text());
+        runner.send(new TrialMessage.Start(trial));
+        awaitStart(trial);
+        return trial;
+    }
+
+    SharedFile file() {
+        return file;
+    }
+
+    /** Returns whether all members support trials, and the previous change is complete. */
+    boolean canBegin() {
+        return runner.members().containsAll(ring.status().members()) && isSettled();
+    }
+
+    Optional<Trial> running() {
+        return runner.status().map(Status::trial);
+    }
+
+    /** Reverts this trial on all members that this node reaches, unless it has ended. Returns at once. */
+    void abort(Trial trial, String reason) {
+        runner.abort(trial, reason);
     }
 
     private Set<Integer> participants() throws ConfigurationException {
@@ -120,11 +147,15 @@ public final class ReplicatedTrials implements ConfigurationTrials {
     }
 
     private void requireSettled() throws ConfigurationException {
-        if (tree.has(Confirmations.FILE)
-                || file.presentConfiguration().isNewerThan(configuration.cluster())
-                || !isInEffect()) {
+        if (!isSettled()) {
             throw refused("an earlier change is not in effect yet", "see config:status and the node's log");
         }
+    }
+
+    private boolean isSettled() {
+        return !tree.has(Confirmations.FILE)
+                && !file.presentConfiguration().isNewerThan(configuration.cluster())
+                && isInEffect();
     }
 
     /** Returns whether the ring uses the configured transport and exactly the configured addresses. */
@@ -170,16 +201,30 @@ public final class ReplicatedTrials implements ConfigurationTrials {
 
     @Override
     public long confirm(boolean force) throws ConfigurationException, InterruptedException {
+        return confirm(status -> force ? List.of() : objections(status), "try again, revert, or confirm with --force");
+    }
+
+    /** Confirms this trial if all participants run it. The caller has seen the ring switch. */
+    void confirmSwitched(Trial trial) throws ConfigurationException, InterruptedException {
+        var _ = confirm(
+                status -> status.trial().id() != trial.id()
+                        ? List.of("another change has replaced it")
+                        : status.unproven().isEmpty()
+                                ? List.of()
+                                : List.of("no contact with " + names(status.unproven())),
+                "");
+    }
+
+    private long confirm(Function<Status, List<String>> check, String remedy)
+            throws ConfigurationException, InterruptedException {
         current();
         Trial trial;
         try (var _ = file.lock(CONFIRM_WITHOUT_QUORUM)) {
             file.awaitWritable();
             var status = current();
-            var objections = objections(status);
-            if (!force && !objections.isEmpty()) {
-                throw refused(
-                        "not confirmed: " + String.join("; ", objections),
-                        "try again, revert, or confirm with --force");
+            var objections = check.apply(status);
+            if (!objections.isEmpty()) {
+                throw refused("not confirmed: " + String.join("; ", objections), remedy);
             }
             trial = status.trial();
             commit(trial);
@@ -260,7 +305,7 @@ public final class ReplicatedTrials implements ConfigurationTrials {
                         : ending.text());
     }
 
-    private String names(Collection<Integer> nodes) {
+    String names(Collection<Integer> nodes) {
         var known = configuration.members().nodes();
         return nodes.stream()
                 .map(id -> known.stream()

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.quorate.config.ActiveConfiguration;
@@ -139,11 +140,15 @@ final class SharedFile {
     /** Returns {@link #present} in its parsed form. */
     ClusterConfig presentConfiguration() {
         var own = configuration.cluster();
+        return shared().filter(shared -> shared.isNewerThan(own)).orElse(own);
+    }
+
+    /** Returns the replicated file; empty if it is missing or invalid. */
+    Optional<ClusterConfig> shared() {
         try {
-            var shared = parse(tree.content(FILE));
-            return shared.isNewerThan(own) ? shared : own;
+            return Optional.of(parse(tree.content(FILE)));
         } catch (TreeException | ConfigurationException e) {
-            return own;
+            return Optional.empty();
         }
     }
 

@@ -68,6 +68,10 @@ final class TrialRunner extends GroupClient implements TrialState.Host {
         run(() -> state.abort(reason));
     }
 
+    void abort(Trial trial, String reason) {
+        run(() -> state.status().filter(now -> now.trial().id() == trial.id()).ifPresent(_ -> state.abort(reason)));
+    }
+
     void configurationChanged() {
         run(() -> {});
     }

@@ -33,6 +33,7 @@ import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeStatus;
 import org.quorate.tree.TreeWatch;
 
 class ReplicatedConfigurationTest {
@@ -172,6 +173,18 @@ class ReplicatedConfigurationTest {
         component.close();
     }
 
+    @Test
+    void anIgnoredEditIsReportedToAllNodes() throws Exception {
+        var component = component();
+        component.bindLog(proxy(ClusterLog.class, (_, _, arguments) -> heard.add("all " + arguments[3])));
+
+        show(text(1));
+        letTimePass();
+
+        assertThat(heard).anyMatch(line -> line.matches("all .*ignored, because this node has config_version 2.*"));
+        component.close();
+    }
+
     private ReplicatedConfiguration runningWithSecondNode() throws Exception {
         inUse = text(2).replace("  }\n}", "  }\n  node {\n    ring0_addr: 127.0.0.2\n    nodeid: 2\n  }\n}");
         var component = component();
@@ -296,6 +309,7 @@ class ReplicatedConfigurationTest {
         }
         return switch (method) {
             case "entry" -> new TreeEntry(INODE, 0, "corosync.conf", TreeEntry.Kind.FILE, 0, 0, 0, 0);
+            case "status" -> new TreeStatus(1, 1, 1, 1, 1, true, "synced", List.of(1), "");
             case "writer" -> OptionalInt.of(2);
             case "content" -> content.getBytes(StandardCharsets.UTF_8);
             default -> throw new UnsupportedOperationException(method);
