@@ -21,8 +21,11 @@ import org.quorate.spi.transport.FrameReceiver;
 import org.quorate.spi.transport.TransportSession;
 import org.quorate.spi.transport.TransportSettings;
 
-/** Sends and receives frames through one UDP socket. Other threads than the ring thread call only wakeup and links. */
+/** Sends and receives frames through one UDP socket. Only wakeup and links are called from several threads. */
 final class __Name__Session implements TransportSession {
+    /** During a swap, the previous transport still has the configured port. This one therefore needs its own. */
+    static final int PORT_OFFSET = 100;
+
     private static final int MAX_FRAME_BYTES = 65536;
     private static final int BATCH = 32;
 
@@ -55,11 +58,19 @@ final class __Name__Session implements TransportSession {
                 && settings.local().addresses().keySet().equals(Set.of(0));
     }
 
+    /** Returns null for a node without link 0. */
+    private static InetSocketAddress address(TransportSettings.Node node) {
+        var configured = node.addresses().get(0);
+        return configured == null
+                ? null
+                : new InetSocketAddress(configured.getAddress(), configured.getPort() + PORT_OFFSET);
+    }
+
     private void setNodes(TransportSettings settings) {
         var next = new TreeMap<Integer, InetSocketAddress>();
         listed.clear();
         for (var node : settings.nodes()) {
-            var address = node.addresses().get(0);
+            var address = address(node);
             if (address != null) {
                 next.put(node.nodeId(), address);
                 listed.add(address.getAddress());
@@ -70,7 +81,7 @@ final class __Name__Session implements TransportSession {
 
     @Override
     public boolean canUpdate(TransportSettings next) {
-        return supports(next) && Objects.equals(next.local().addresses().get(0), nodes.get(local));
+        return supports(next) && Objects.equals(address(next.local()), nodes.get(local));
     }
 
     @Override

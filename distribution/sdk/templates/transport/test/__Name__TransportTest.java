@@ -13,4 +13,9 @@ class __Name__TransportTest extends TransportContract {
     protected int largestFrameBytes() {
         return 65_507; // one UDP datagram
     }
+
+    @Override
+    protected int portOffset() {
+        return __Name__Session.PORT_OFFSET;
+    }
 }

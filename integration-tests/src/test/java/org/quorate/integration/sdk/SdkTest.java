@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.quorate.integration.nodes.Program;
+import org.quorate.integration.nodes.TemplateTransport;
 import org.quorate.plugin.kit.Await;
 import org.quorate.plugin.kit.ClusterExtension;
 import org.quorate.plugin.kit.ClusterNode;
@@ -96,9 +97,11 @@ class SdkTest {
         Await.untilAsserted(() -> assertThat(markers).isEmptyDirectory());
     }
 
+    /** Follows the template's README in a demo cluster. */
     @Test
-    void theTransportIsOffered() throws Exception {
-        Await.untilAsserted(() -> assertThat(node.shell("transport:list")).contains("acme-transport"));
+    void theTransportCarriesARingUnderWrites(@TempDir Path demo) throws Exception {
+        TemplateTransport.carriesARing(
+                demo, "acme-transport", project("transport").resolve("target/acme-transport-1.0.0.jar"));
     }
 
     @Test

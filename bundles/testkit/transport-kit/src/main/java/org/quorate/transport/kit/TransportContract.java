@@ -77,6 +77,16 @@ public abstract class TransportContract {
         return 65_536;
     }
 
+    /** Returns what the transport adds to each configured port, so that it can open alongside another transport. */
+    protected int portOffset() {
+        return 0;
+    }
+
+    private InetSocketAddress boundAddress(int link) {
+        var configured = nodes.address(1, link);
+        return new InetSocketAddress(configured.getAddress(), configured.getPort() + portOffset());
+    }
+
     @BeforeEach
     final void chooseAddresses() throws IOException {
         nodes = new TestNodes(COUNT, links());
@@ -217,7 +227,7 @@ public abstract class TransportContract {
         for (int i = 0; i < 3; i++) {
             open(1).close();
             for (int link = 0; link < links(); link++) {
-                new DatagramSocket(nodes.address(1, link)).close();
+                new DatagramSocket(boundAddress(link)).close();
             }
         }
         assertThat(open(1).links()).hasSize(COUNT * links());
@@ -225,7 +235,7 @@ public abstract class TransportContract {
 
     @Test
     public final void anAddressInUseIsToldWithAddressAndPortAndNothingStaysOpen() throws IOException {
-        var taken = nodes.address(1, links() - 1);
+        var taken = boundAddress(links() - 1);
         try (var _ = new DatagramSocket(taken)) {
             assertThatThrownBy(() -> open(1))
                     .isInstanceOf(IOException.class)
@@ -354,7 +364,7 @@ public abstract class TransportContract {
 
     private void sendAs(String address, byte[] bytes) throws IOException {
         try (var socket = new DatagramSocket(new InetSocketAddress(address, 0))) {
-            socket.send(new DatagramPacket(bytes, bytes.length, nodes.address(1, 0)));
+            socket.send(new DatagramPacket(bytes, bytes.length, boundAddress(0)));
         }
     }
 
