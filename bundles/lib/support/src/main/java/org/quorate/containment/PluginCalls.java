@@ -80,7 +80,7 @@ public final class PluginCalls {
                 .name("quorate-plugin-" + operation)
                 .daemon()
                 .inheritInheritableThreadLocals(false)
-                .start(Supervised.logged(() -> done.complete(perform(call))));
+                .start(Supervised.logged(() -> done.complete(perform(origin, call))));
         try {
             if (!thread.join(Duration.ofNanos(TimeUnit.NANOSECONDS.convert(timeout)))) {
                 throw PluginFaults.blocked(origin, operation, timeout, thread);
@@ -103,8 +103,8 @@ public final class PluginCalls {
         return result.value;
     }
 
-    private static <T> Result<T> perform(Call<T> call) {
-        try {
+    private static <T> Result<T> perform(PluginOrigin origin, Call<T> call) {
+        try (var _ = PluginContext.enter(origin)) {
             return new Result<>(call.call(), null);
         } catch (Throwable failure) {
             return new Result<>(null, failure);

@@ -78,7 +78,7 @@ public final class PluginQueue implements AutoCloseable {
 
     private void drain() {
         for (var event = next(); event != null; event = next()) {
-            try {
+            try (var _ = PluginContext.enter(origin)) {
                 event.run();
             } catch (Throwable failure) {
                 if (!isClosed()) {

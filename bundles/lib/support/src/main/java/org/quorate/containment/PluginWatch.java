@@ -35,6 +35,9 @@ public final class PluginWatch implements AutoCloseable {
 
     private volatile @Nullable Call current;
 
+    /** Looked up once, because a transport is called for every frame. */
+    private final @Nullable ClassLoader loader;
+
     /**
      * Starts to supervise.
      *
@@ -43,6 +46,7 @@ public final class PluginWatch implements AutoCloseable {
      */
     public PluginWatch(Object plugin, Duration timeout, Consumer<PluginFaultException> onFault) {
         this.origin = PluginOrigin.of(plugin);
+        this.loader = PluginContext.loader(origin).orElse(null);
         this.timeout = timeout;
         this.onFault = onFault;
         long period = timeout.toNanos() / CHECKS;
@@ -58,7 +62,7 @@ public final class PluginWatch implements AutoCloseable {
     public boolean run(String operation, PluginCalls.Action action) {
         var outer = current;
         current = new Call(operation);
-        try {
+        try (var _ = PluginContext.enter(loader)) {
             action.run();
             return true;
         } catch (Throwable failure) {

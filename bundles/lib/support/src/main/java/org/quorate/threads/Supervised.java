@@ -29,7 +29,7 @@ public final class Supervised {
      * whereas the JDK's executors cancel it and store the failure in a future that is rarely read.
      */
     public static ScheduledThreadPoolExecutor executor(ThreadFactory thread) {
-        return new SupervisedExecutor(thread);
+        return new SupervisedExecutor(task -> dropBorrowedLoader(thread.newThread(task)));
     }
 
     /** Wraps a task so that its failure is logged and the calling thread continues. */
@@ -101,7 +101,15 @@ public final class Supervised {
             if (taken == null) {
                 throw new IllegalStateException("a supervised task can be run only once; wrap it again");
             }
+            dropBorrowedLoader(Thread.currentThread());
             taken.run();
         };
+    }
+
+    private static Thread dropBorrowedLoader(Thread thread) {
+        if (thread.getContextClassLoader() instanceof BorrowedLoader) {
+            thread.setContextClassLoader(ClassLoader.getSystemClassLoader());
+        }
+        return thread;
     }
 }

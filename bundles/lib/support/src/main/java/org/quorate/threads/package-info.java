@@ -1,6 +1,6 @@
 /** Handles failures in the background threads and scheduled tasks of Quorate's own bundles. */
 @Export(attribute = "x-internal:=true")
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.threads;
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginContext;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.peer.PeerService;
@@ -49,7 +50,7 @@ final class PluginSessions {
                 Thread.currentThread(),
                 new AtomicBoolean());
         sessions.put(request.id(), session);
-        try {
+        try (var _ = PluginContext.enter(session.plugin)) {
             service.serve(connection);
         } catch (Throwable failure) {
             if (!tcp.isClosed()) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginContext;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.spi.metrics.MetricSource;
@@ -53,7 +54,7 @@ final class GuardedSource {
     }
 
     private void collect() {
-        try {
+        try (var _ = PluginContext.enter(origin)) {
             var buffer = new SeriesBuffer(origin.builtIn());
             source.collect(buffer);
             result = buffer.metrics();
