@@ -2,6 +2,7 @@ package org.quorate.integration.nodes;
 
 import com.example.leaks.Forgetful;
 import com.example.leaks.LeakProbe;
+import com.example.leaks.ServiceUser;
 import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,29 @@ class LeakTest extends LeakChecks {
                 "releasing the lock priv/lock/forgotten, because bundle com.example.forgetful has stopped",
                 LeakTest::log);
         awaitReturnTo(before);
+    }
+
+    @Test
+    void serviceLoaderFindsThePluginsProviderInEachVersionAndKeepsNoClassLoader() throws Exception {
+        var plugin = "com.example.services";
+        var jar = node.home().resolve("deploy/services.jar");
+        for (var version : List.of("1.0.0", "1.0.1")) {
+            TestPlugin.of(plugin, version, ServiceUser.class)
+                    .header(
+                            "-includeresource",
+                            "META-INF/services/%s;literal='%s'"
+                                    .formatted(ServiceUser.Codec.class.getName(), ServiceUser.Plain.class.getName()))
+                    .write(jar);
+            Await.match(plugin + "[^\\n]*" + version + "[^\\n]*active", () -> run("plugin:list"));
+            Await.match(
+                    "check=true, command=true, constructor=true, operation=true, queue=true, watch=true",
+                    () -> node.shell("services:load; services:found").output());
+            run("leak:track " + plugin);
+        }
+
+        Files.delete(jar);
+
+        Await.match("^\\{}", () -> run("leak:measure"));
     }
 
     /** Uses a node of its own, because the whiteboard delays the release of other bundles. */

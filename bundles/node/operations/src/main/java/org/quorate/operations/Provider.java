@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.containment.PluginContext;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.operations.declaration.Binding;
@@ -76,6 +77,14 @@ public final class Provider {
     /** Calls an operation, so that the history of the cluster file system records its changes under the caller's name. */
     @Nullable
     Object call(Binding binding, OperationContext context, Map<String, List<String>> given, Supplier<Subpaths> subpaths)
+            throws InterruptedException {
+        try (var _ = PluginContext.enter(origin)) {
+            return invoke(binding, context, given, subpaths);
+        }
+    }
+
+    private @Nullable Object invoke(
+            Binding binding, OperationContext context, Map<String, List<String>> given, Supplier<Subpaths> subpaths)
             throws InterruptedException {
         var target = service.get()
                 .orElseThrow(() -> new OperationException(

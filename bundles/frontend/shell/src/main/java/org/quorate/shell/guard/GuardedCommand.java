@@ -15,6 +15,7 @@ import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Job;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
+import org.quorate.containment.PluginContext;
 import org.quorate.containment.PluginFaults;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.spi.command.CommandFailedException;
@@ -135,7 +136,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
     }
 
     private @Nullable Object invoke(CommandSession session, List<Object> arguments) throws Exception {
-        try {
+        try (var _ = PluginContext.enter(service.origin())) {
             if (getTarget() == null) {
                 throw new CommandFailedException(
                         name() + " is not available, because its component failed; see bundle:diag "
