@@ -79,7 +79,7 @@ public final class CorosyncTool {
                     rest.set(i, Path.of(rest.get(i)).toAbsolutePath().toString()); // the node has another folder
                 }
             }
-            var statement = new ShellCommand(name, name);
+            var statement = ShellCommand.of(name);
             for (var text : rest) {
                 statement.argument(text);
             }

@@ -1,26 +1,28 @@
 package org.quorate.cli.client;
 
 import org.jspecify.annotations.Nullable;
-import org.quorate.launcher.StartException;
 
 /** Builds a command line for the shell of a node, quoting each value. */
 final class ShellCommand {
-    private final String program;
+
     private final StringBuilder text;
 
     /** Starts a {@code pvecm:} command. */
     ShellCommand(String name) {
-        this("pvecm", "pvecm:" + name);
+        this(new StringBuilder("pvecm:" + name));
     }
 
-    /** Starts any command, on behalf of the program that error messages name. */
-    ShellCommand(String program, String command) {
-        this.program = program;
-        this.text = new StringBuilder(command);
+    private ShellCommand(StringBuilder text) {
+        this.text = text;
+    }
+
+    /** Starts any command. */
+    static ShellCommand of(String command) {
+        return new ShellCommand(new StringBuilder(command));
     }
 
     /** Appends the option unless its value is null. */
-    ShellCommand option(String name, @Nullable Object value) throws StartException {
+    ShellCommand option(String name, @Nullable Object value) {
         return value == null ? this : flag(name, true).argument(value.toString());
     }
 
@@ -31,11 +33,8 @@ final class ShellCommand {
         return this;
     }
 
-    ShellCommand argument(String value) throws StartException {
-        if (value.contains("'")) {
-            throw StartException.usage(program + ": found " + value + ", must not contain a single quote");
-        }
-        text.append(" '").append(value).append('\'');
+    ShellCommand argument(String value) {
+        text.append(" '").append(value.replace("'", "'\\''")).append('\'');
         return this;
     }
 

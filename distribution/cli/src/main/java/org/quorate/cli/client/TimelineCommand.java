@@ -82,7 +82,7 @@ public final class TimelineCommand implements Callable<Integer> {
     }
 
     private int askNode(Path directory, EventQuery query) throws StartException {
-        var line = new ShellCommand(PROGRAM, "events:timeline")
+        var line = ShellCommand.of("events:timeline")
                 .option("--since", since.isEmpty() ? null : query.since())
                 .option("--until", until.isEmpty() ? null : query.until())
                 .option("--node", nodes.isEmpty() ? null : nodes)

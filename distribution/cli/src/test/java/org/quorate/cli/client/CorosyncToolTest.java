@@ -1,7 +1,6 @@
 package org.quorate.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,10 +35,9 @@ class CorosyncToolTest {
     }
 
     @Test
-    void aWordThatWouldEndItsQuotesIsRefused() {
-        assertThatThrownBy(() -> CorosyncTool.Request.of("corosync-cmapctl", List.of("--home", "/n1", "a'b")))
-                .isInstanceOf(StartException.class);
-        assertThatThrownBy(() -> CorosyncTool.Request.of("corosync-cmapctl", List.of("--home")))
-                .isInstanceOf(StartException.class);
+    void aWordCannotEndItsQuotes() throws StartException {
+        assertThat(CorosyncTool.Request.of("corosync-cmapctl", List.of("--home", "/h", "a'; exit"))
+                        .command())
+                .isEqualTo("corosync-cmapctl 'a'\\''; exit'");
     }
 }

@@ -48,7 +48,6 @@ class PvecmProgramTest extends PvecmCatalog {
                 "status --force | 1 | unknown option --force",
                 "status n1 | 1 | unexpected n1",
                 "delnode | 1 | NAME is missing",
-                "delnode a'b | 1 | must not contain a single quote",
                 "config try f | 1 | must be plan, apply, confirm, revert or status",
                 "config apply | 1 | FILE is missing",
                 "config confirm f | 1 | takes no FILE",
@@ -93,5 +92,10 @@ class PvecmProgramTest extends PvecmCatalog {
 
     private static String help(String... arguments) throws StartException {
         return Commands.parse("pvecm help", new PvecmHelp(), List.of(arguments)).text();
+    }
+
+    @Test
+    void aSingleQuoteInAValueStaysText() {
+        assertThat(new ShellCommand("delnode").argument("a'b {1,2}")).hasToString("pvecm:delnode 'a'\\''b {1,2}'");
     }
 }

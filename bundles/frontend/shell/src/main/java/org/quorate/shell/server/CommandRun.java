@@ -6,10 +6,10 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.util.Optional;
+import org.apache.felix.gogo.runtime.Parser;
 import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Converter;
-import org.jspecify.annotations.Nullable;
 import org.quorate.shell.command.Operator;
+import org.quorate.shell.language.Rewriter;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
@@ -17,7 +17,6 @@ import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
 import org.quorate.shell.wire.InputMode;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.ProgramResult;
 
 /** One command for a script: plain output, an exit code, failures in one line. */
 final class CommandRun {
@@ -37,21 +36,15 @@ final class CommandRun {
         var input = new PipedOutputStream();
         try (var received = new PipedInputStream(input, INPUT_BUFFER_BYTES);
                 InputStream in = mode == InputMode.AT_ONCE ? received : new RequestedInput(received, channel);
-                CommandSession session = sessions.open(hello, in, out, err)) {
+                NodeSession session = sessions.open(hello, in, out, err)) {
             session.put(
                     Operator.VARIABLE,
                     new ScriptOperator(err, Optional.of(in).filter(_ -> mode == InputMode.TERMINAL)));
             Thread.ofVirtual().name("shell-input").start(() -> pump(session, input));
             int code = ExitCodes.OK;
-            for (String statement : Script.statements(hello.command())) {
-                Object result = session.execute(statement);
-                if (result instanceof ProgramResult program) {
-                    err.print(program.errors());
-                    err.flush();
-                    out.print(program.output());
-                } else {
-                    print(session, result, out);
-                }
+            for (String statement : Script.statements(Rewriter.rewrite(hello.command()))) {
+                Object result = session.execute(new Parser(statement).program());
+                session.print(result, out, err, true);
                 code = ExitCodes.of(result);
             }
             return code;
@@ -61,16 +54,6 @@ final class CommandRun {
         } finally {
             out.flush();
             err.flush();
-        }
-    }
-
-    private static void print(CommandSession session, @Nullable Object result, PrintStream out) {
-        if (result == null) {
-            return;
-        }
-        CharSequence text = session.format(result, Converter.INSPECT);
-        if (!text.isEmpty()) {
-            out.println(text);
         }
     }
 

@@ -2,17 +2,23 @@ package org.quorate.shell.server;
 
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.channels.Channel;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
+import org.apache.felix.gogo.runtime.Parser;
 import org.apache.felix.service.command.Converter;
+import org.apache.felix.service.command.Process;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.shell.guard.PluginCode;
 import org.quorate.shell.guard.PluginConverters;
+import org.quorate.shell.language.Quotes;
+import org.quorate.shell.language.Rewriter;
 import org.quorate.shell.names.ShortNameSession;
 import org.quorate.shell.wire.Hello;
+import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.SessionVariables;
 
 /** A Gogo session whose streams survive an interrupted command, and which guards the plugin code that formats and converts values. */
@@ -38,6 +44,33 @@ final class NodeSession extends ShortNameSession {
         keyboard = () -> in;
         var standard = new SessionChannels(in, out);
         channels = new Channel[] {standard, standard, out.equals(err) ? standard : new SessionChannels(in, err)};
+        Quotes.install(this);
+        ConditionalList.install(this);
+    }
+
+    /** Rewrites a text before it runs. A parsed program runs as it is. */
+    @Override
+    public @Nullable Object execute(CharSequence program) throws Exception {
+        return super.execute(program instanceof Parser.Program ? program : Rewriter.rewrite(program.toString()));
+    }
+
+    /** Returns whether the output of a command is neither piped, redirected nor captured. */
+    static boolean reachesClient(Process process) {
+        return process.isTty(1) && process.job().parent() == null;
+    }
+
+    /** Prints the result of a statement. */
+    void print(@Nullable Object result, PrintStream out, PrintStream err, boolean toClient) {
+        if (result instanceof ProgramResult program) {
+            err.print(program.errors());
+            err.flush();
+            out.print(program.output());
+        } else if (result != null) {
+            var text = format(result, INSPECT);
+            if (!text.isEmpty()) {
+                out.println(text);
+            }
+        }
     }
 
     /** Sets the source of {@link #getKeyboard}, which is called on the thread of the command. */

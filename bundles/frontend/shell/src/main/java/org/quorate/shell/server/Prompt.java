@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.apache.felix.gogo.jline.Expander;
 import org.apache.felix.gogo.jline.Highlighter;
-import org.apache.felix.gogo.jline.ParsedLineImpl;
 import org.apache.felix.gogo.jline.Parser;
 import org.apache.felix.gogo.jline.Shell;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
@@ -17,6 +16,7 @@ import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.Job;
 import org.jline.reader.EndOfFileException;
+import org.jline.reader.History;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
@@ -59,7 +59,13 @@ final class Prompt {
                 .completer(new LineCompleter(session))
                 .highlighter(new Highlighter(session))
                 .parser(new Parser())
-                .expander(new Expander(session))
+                .expander(new Expander(session) {
+                    /** Elsewhere in a line, an exclamation mark is text, as in the token ID {@code alice@pve!backup}. */
+                    @Override
+                    public String expandHistory(History history, String line) {
+                        return line.startsWith("!") ? super.expandHistory(history, line) : line;
+                    }
+                })
                 .option(LineReader.Option.AUTO_FRESH_LINE, true)
                 .build();
         session.put(Shell.VAR_TERMINAL, terminal);
@@ -92,7 +98,8 @@ final class Prompt {
         while (!stopped) {
             String line;
             try {
-                line = reader.readLine(Shell.getPrompt(session), Shell.getRPrompt(session), (Character) null, null);
+                reader.readLine(Shell.getPrompt(session), Shell.getRPrompt(session), (Character) null, null);
+                line = reader.getBuffer().toString(); // the returned line lacks its backslashes
             } catch (UserInterruptException _) {
                 continue;
             } catch (EndOfFileException | IOError _) {
@@ -114,11 +121,7 @@ final class Prompt {
     }
 
     private @Nullable Object execute(String line) throws Exception {
-        // A line without a parse has a syntax error, which Gogo's parser then reports.
-        var result = session.execute(
-                reader.getParsedLine() instanceof ParsedLineImpl parsed
-                        ? parsed.program()
-                        : new org.apache.felix.gogo.runtime.Parser(line).program());
+        var result = session.execute(line);
         session.put(Shell.VAR_RESULT, result);
         if (result != null && !Boolean.FALSE.equals(session.get(".Gogo.format"))) {
             var text = session.format(result, Converter.INSPECT);
