@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.quorate.cli.api.PveshProgram;
@@ -87,8 +88,8 @@ public final class CommandCatalog {
                 .toList();
     }
 
-    /** Returns the text of {@code quorate help}. */
-    static String help(Catalog catalog) {
+    /** Returns the text of {@code quorate help}, given the commands of plugins as a noun and a verb. */
+    static String help(Catalog catalog, List<String> plugins) {
         var names = new ArrayList<>(names(catalog));
         names.removeIf(
                 name -> !programs().contains(name) && Branch.of(catalog, name).isAlias() && !isLocal(name));
@@ -96,6 +97,13 @@ public final class CommandCatalog {
         Subjects.group(names)
                 .forEach((heading, group) ->
                         subjects.append("  %-21s%s\n".formatted(heading, String.join(", ", group))));
+        var verbs = new TreeMap<String, List<String>>();
+        plugins.stream()
+                .map(command -> command.split(" ", 2))
+                .forEach(words ->
+                        verbs.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words[1]));
+        subjects.append(verbs.isEmpty() ? "" : "\nCommands of plugins:\n");
+        verbs.forEach((noun, own) -> subjects.append("  %-20s %s\n".formatted(noun, String.join(", ", own))));
         return """
     %s
     Usage: quorate COMMAND [VERB] [ARGUMENTS] [--json] [--home DIR]

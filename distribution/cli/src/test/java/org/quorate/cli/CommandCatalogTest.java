@@ -23,7 +23,8 @@ class CommandCatalogTest {
     void helpGroupsTheNounsAndOmitsAliases() {
         var catalog = Catalog.of(List.of(entry("file", ""), entry("folder", "file list"), entry("gadget", "")));
 
-        assertThat(CommandCatalog.help(catalog))
+        assertThat(CommandCatalog.help(catalog, List.of("acme on", "acme off")))
+                .containsPattern("acme +on, off")
                 .containsPattern("Files +file, export, import")
                 .containsPattern("Other +gadget")
                 .contains("pvecm", "ha-manager")

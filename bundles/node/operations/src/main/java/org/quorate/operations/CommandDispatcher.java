@@ -35,6 +35,20 @@ public final class CommandDispatcher {
             return command.syntax().subcommand();
         }
 
+        List<String> withoutSubcommand(List<String> arguments) {
+            var rest = new ArrayList<>(arguments);
+            int start = Collections.indexOfSubList(arguments, subcommand());
+            rest.subList(start, start + subcommand().size()).clear();
+            return rest;
+        }
+
+        boolean takesSecrets() {
+            var declaration = command.binding().declaration();
+            return declaration.open()
+                    || declaration.parameters().keySet().stream()
+                            .anyMatch(name -> !command.binding().isRecorded(name, "", true));
+        }
+
         /** Returns whether nothing may follow the verb. */
         boolean isBare() {
             var syntax = command.syntax();
@@ -78,6 +92,29 @@ public final class CommandDispatcher {
                 .toList();
     }
 
+    /** Returns whether a command with this name has a secret parameter, or undeclared ones. */
+    public boolean takesSecrets(String name) {
+        return targets(name).stream().anyMatch(Target::takesSecrets);
+    }
+
+    /** Returns whether the arguments contain a secret. If they cannot be parsed, any of them could be one. */
+    public boolean hasSecret(String name, List<String> arguments) {
+        try {
+            var target = select(name, arguments);
+            var syntax = target.command.syntax();
+            return new CommandLine(syntax, target.withoutSubcommand(arguments))
+                    .values().entrySet().stream()
+                            .filter(given -> syntax.options().stream()
+                                    .noneMatch(option ->
+                                            option.isFlag() && option.name().equals(given.getKey())))
+                            .anyMatch(given -> given.getValue().stream()
+                                    .anyMatch(value ->
+                                            !target.command.binding().isRecorded(given.getKey(), value, true)));
+        } catch (CommandFailedException | OperationException _) {
+            return takesSecrets(name);
+        }
+    }
+
     /** Runs a command, and returns its result. */
     public @Nullable Object run(OperationContext context, String name, List<String> arguments)
             throws CommandFailedException, InterruptedException {
@@ -90,9 +127,7 @@ public final class CommandDispatcher {
         var target = select(name, arguments);
         var syntax = target.command.syntax();
         var binding = target.command.binding();
-        var rest = new ArrayList<>(arguments);
-        int start = Collections.indexOfSubList(arguments, target.subcommand());
-        rest.subList(start, start + target.subcommand().size()).clear();
+        var rest = target.withoutSubcommand(arguments);
         if (rest.equals(List.of("--help"))) {
             return syntax.description() + "\n" + syntax.usage(name);
         }

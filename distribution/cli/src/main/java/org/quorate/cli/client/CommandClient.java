@@ -76,13 +76,24 @@ public final class CommandClient {
     static int runWithoutInput(Path home, String statement, boolean mayAsk) throws StartException {
         return mayAsk
                 ? run(home, hello(statement, InputMode.ON_REQUEST), false, () -> System.in, OUT, ERR)
-                : run(home, statement, InputStream.nullInputStream(), OUT, ERR);
+                : show(home, statement, OUT, ERR);
+    }
+
+    /** Runs a statement without input. Its output is meant for standard output, and is styled if that is a terminal. */
+    static int show(Path home, String statement, OutputStream output, OutputStream errors) throws StartException {
+        return run(
+                home,
+                OutputTerminal.hello(statement, InputMode.AT_ONCE),
+                true,
+                InputStream::nullInputStream,
+                output,
+                errors);
     }
 
     /** At a terminal, the node can ask questions. */
     private static Frame hello(String statement, InputMode withoutTerminal) {
         var mode = Boolean.getBoolean("quorate.terminal") ? InputMode.TERMINAL : withoutTerminal;
-        return mode.frame(Hello.command(statement).bySystemUser());
+        return OutputTerminal.hello(statement, mode);
     }
 
     /** Returns the statement that runs a shell command with exactly these arguments. */

@@ -6,10 +6,12 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.quorate.launcher.StartException;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 
 /** A prompt of a node on the terminal of this process. */
 final class PromptClient {
@@ -19,9 +21,8 @@ final class PromptClient {
         try (FrameChannel channel = NodeSocket.connect(home);
                 RawTerminal terminal = RawTerminal.enter()) {
             RawTerminal.Window window = terminal.window();
-            channel.write(new Hello(true, terminal.type(), window.columns(), window.rows(), "")
-                    .bySystemUser()
-                    .frame());
+            var hello = new Hello(true, terminal.type(), window.columns(), window.rows(), "").bySystemUser();
+            channel.write(ClientTrait.frame(hello, InputMode.AT_ONCE, ClientTrait.of(System.getenv())));
             terminal.onResize(changed -> send(channel, changed));
             Thread.ofPlatform().daemon().name("input").start(() -> CommandClient.forward(input, channel));
             for (Optional<Frame> frame = channel.read(); frame.isPresent(); frame = channel.read()) {

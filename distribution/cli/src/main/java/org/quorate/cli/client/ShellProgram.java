@@ -13,7 +13,7 @@ import org.quorate.cli.options.HomeOption;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.StartException;
 import org.quorate.shell.wire.Frame;
-import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -53,7 +53,7 @@ public final class ShellProgram implements Callable<Integer> {
     private static String script(InputStream input) throws StartException {
         try {
             var script = new String(new LimitedInput(input).readAllBytes(), StandardCharsets.UTF_8);
-            if (Hello.command(script).bySystemUser().frame().payload().length > Frame.MAX_PAYLOAD_BYTES) {
+            if (OutputTerminal.hello(script, InputMode.AT_ONCE).payload().length > Frame.MAX_PAYLOAD_BYTES) {
                 throw new LimitedInput.TooLargeException();
             }
             return script;

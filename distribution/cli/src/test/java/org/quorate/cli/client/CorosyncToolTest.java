@@ -1,6 +1,7 @@
 package org.quorate.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,5 +40,11 @@ class CorosyncToolTest {
         assertThat(CorosyncTool.Request.of("corosync-cmapctl", List.of("--home", "/h", "a'; exit"))
                         .command())
                 .isEqualTo("corosync-cmapctl 'a'\\''; exit'");
+    }
+
+    @Test
+    void theHomeNeedsAValue() {
+        assertThatThrownBy(() -> CorosyncTool.Request.of("corosync-cmapctl", List.of("--home")))
+                .isInstanceOf(StartException.class);
     }
 }

@@ -2,9 +2,9 @@ package org.quorate.shell.command;
 
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.felix.service.command.CommandSession;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -14,15 +14,6 @@ import org.quorate.support.ProductPart;
 
 /** Checks and performs the changes of {@code bundle:uninstall} and the {@code felix} commands. */
 record BundleChanges(BundleContext context, Path deploy) {
-    static final String DISPATCHER = "org.quorate.operations";
-
-    /** Without one of these, no shell is left in which the change could be undone. */
-    static final Set<String> ESSENTIAL = Set.of(
-            "org.apache.felix.scr",
-            "org.apache.felix.gogo.runtime",
-            "org.quorate.node.runtime",
-            DISPATCHER,
-            "org.quorate.shell");
 
     interface Change {
         void apply() throws BundleException, InterruptedException;
@@ -37,21 +28,19 @@ record BundleChanges(BundleContext context, Path deploy) {
         return bundle;
     }
 
-    static Bundle stoppable(BundleContext context, String text, Set<String> essential) throws CommandFailedException {
+    static Bundle stoppable(CommandSession session, BundleContext context, String text) throws CommandFailedException {
         var bundle = find(context, text);
-        if (essential.contains(String.valueOf(bundle.getSymbolicName()))) {
-            throw new CommandFailedException(bundle.getSymbolicName()
-                    + " cannot be stopped, because the shell needs it; node:restart restarts all bundles");
-        }
+        Lockout.checkStop(session, context, bundle);
         return bundle;
     }
 
-    Bundle removable(String text) throws CommandFailedException {
+    Bundle removable(CommandSession session, String text) throws CommandFailedException {
         var bundle = find(context, text);
         if (BundleSource.isBuiltIn(context, bundle)) {
             throw new CommandFailedException(bundle.getSymbolicName() + " is part of the distribution and cannot be"
                     + " uninstalled; bundle:stop stops it, and plugin:remove undoes a replacement");
         }
+        Lockout.checkStop(session, context, bundle);
         return bundle;
     }
 

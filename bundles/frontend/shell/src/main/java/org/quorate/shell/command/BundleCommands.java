@@ -2,7 +2,7 @@ package org.quorate.shell.command;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.Bundle;
@@ -44,9 +44,15 @@ public final class BundleCommands {
     /** Does nothing if it is not active. */
     @Descriptor("Stops a bundle")
     @Audited
-    public BundleState stop(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
-        // The releases allow this command to stop the shell's other prerequisites.
-        var found = BundleChanges.stoppable(context, bundle, Set.of(BundleChanges.DISPATCHER));
+    public BundleState stop(CommandSession session, @Descriptor("id or symbolic name") String bundle)
+            throws CommandFailedException {
+        var found = BundleChanges.stoppable(session, context, bundle);
+        return change(found, "stop", found::stop);
+    }
+
+    /** Stops a bundle for another command, which has its own checks. */
+    BundleState stop(String bundle) throws CommandFailedException {
+        var found = BundleChanges.find(context, bundle);
         return change(found, "stop", found::stop);
     }
 

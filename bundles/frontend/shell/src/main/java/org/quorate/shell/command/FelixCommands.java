@@ -78,6 +78,7 @@ public final class FelixCommands {
     @Descriptor("Stops bundles until the node restarts")
     @Audited
     public void stop(
+            CommandSession session,
             @Descriptor("do not record the bundle as stopped")
                     @Parameter(
                             names = {"-t", "--transient"},
@@ -86,8 +87,7 @@ public final class FelixCommands {
                     boolean temporary,
             @Descriptor("ids or symbolic names") String[] bundles)
             throws CommandFailedException {
-        for (var bundle :
-                find(required(bundles), text -> BundleChanges.stoppable(context, text, BundleChanges.ESSENTIAL))) {
+        for (var bundle : find(required(bundles), text -> BundleChanges.stoppable(session, context, text))) {
             BundleChanges.perform(
                     "stop " + bundle.getSymbolicName(), () -> bundle.stop(temporary ? Bundle.STOP_TRANSIENT : 0));
             System.out.println("stopped " + bundle.getSymbolicName() + " on this node; " + changes.permanently(bundle));
@@ -97,8 +97,9 @@ public final class FelixCommands {
     /** Uninstalls nothing if one of the bundles is unknown or protected. */
     @Descriptor("Uninstalls plugins on this node until the node restarts")
     @Audited
-    public void uninstall(@Descriptor("ids or symbolic names") String[] bundles) throws CommandFailedException {
-        for (var bundle : find(required(bundles), changes::removable)) {
+    public void uninstall(CommandSession session, @Descriptor("ids or symbolic names") String[] bundles)
+            throws CommandFailedException {
+        for (var bundle : find(required(bundles), text -> changes.removable(session, text))) {
             System.out.println(changes.uninstall(bundle));
         }
     }

@@ -40,6 +40,6 @@ public final class HelpOverview implements ResultRenderer {
             text.append('\n');
         });
         return Optional.of(text
-                + "\nRun a command as SCOPE:NAME. For details, use 'help SCOPE', 'help SCOPE:NAME' or 'help --all'.\n");
+                + "\nRun a command as NOUN VERB. For details, use 'help NOUN', 'help NOUN VERB' or 'help --all'.\n");
     }
 }

@@ -1,7 +1,8 @@
 package org.quorate.shell.command;
 
-import java.util.List;
+import java.util.Arrays;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.felix.gogo.jline.Posix;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.CommandSession;
@@ -10,17 +11,20 @@ import org.apache.felix.service.command.CommandSession;
 final class PlainPosix extends Posix {
     private static final Set<String> COLOURED = Set.of("grep", "ls");
 
+    /** A backslash, with the escape that it begins. Gogo's {@code echo} would drop one that begins none. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([antr\\\\]|u\\p{XDigit}{4}|0[0-7]{3})?");
+
     PlainPosix(CommandProcessor processor) {
         super(processor);
     }
 
     @Override
     public void _main(CommandSession session, String[] words) {
-        if (session.get(".terminal") == null
-                && words[0].equals("watch")
-                && !List.of(words).contains("--help")) {
-            System.err.println("watch: needs a terminal; run it in an interactive shell");
-            return;
+        if (words[0].equals("echo")) {
+            Arrays.setAll(
+                    words,
+                    i -> ESCAPE.matcher(words[i])
+                            .replaceAll(found -> found.group().length() == 1 ? "$0$0" : "$0"));
         }
         if (session.get(".terminal") != null || !COLOURED.contains(words[0])) {
             super._main(session, words);

@@ -1,11 +1,14 @@
 package org.quorate.shell.command;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.felix.gogo.jline.Shell;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
@@ -15,6 +18,8 @@ import org.osgi.service.component.annotations.Component;
 import org.quorate.operations.OperationIndex;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.shell.guard.GuardedCommand;
+import org.quorate.shell.names.NounCommand;
+import org.quorate.shell.names.ShortNameSession;
 import org.quorate.shell.result.CommandHelp;
 import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.Json;
@@ -53,12 +58,22 @@ public final class SessionCommands {
     }
 
     /** A scope takes precedence over a short name. With a final colon, the name is only a scope. */
-    @Descriptor("Describes the commands of a scope, or shows the arguments and options of a command")
+    @Descriptor("Describes the commands of a noun, or shows the arguments and options of a command")
     public String help(
-            CommandSession session, @Descriptor("a scope, a command, or --all for all scopes") String subject)
+            CommandSession session,
+            @Descriptor("a noun, a command, or --all for all nouns") String subject,
+            @Descriptor("the verb, and further words of the command") String... verbs)
             throws CommandFailedException {
         var name = String.valueOf(subject);
-        var command = session.get(name.contains(":") ? name : "*:" + name);
+        if (verbs.length > 0) {
+            return name.equals(NounCommand.PROGRAM)
+                    ? help(session, verbs[0], Arrays.copyOfRange(verbs, 1, verbs.length))
+                    : describe(
+                            session,
+                            Stream.concat(Stream.of(name.split(":", 2)), Stream.of(verbs))
+                                    .toList());
+        }
+        var command = ShortNameSession.commandOf(session, name);
         var prefix = name.equals("--all") ? "" : name.replaceFirst(":?$", ":");
         var scope = Shell.getCommands(session).stream()
                 .filter(other -> other.startsWith(prefix) && !other.contains(":__"))
@@ -67,8 +82,8 @@ public final class SessionCommands {
         if (!scope.isEmpty()) {
             return table(session, scope)
                     + (command instanceof GuardedCommand guarded
-                            ? "\n\nAs a command, '" + name + "' is " + guarded.name() + "; see 'help " + guarded.name()
-                                    + "'."
+                            ? "\n\nAs a short name, '" + name + "' is " + guarded.name() + "; see 'help "
+                                    + guarded.name() + "'."
                             : "");
         }
         return switch (command) {
@@ -77,6 +92,33 @@ public final class SessionCommands {
             case null, default ->
                 throw new CommandFailedException("command not found: " + name + "; 'help' lists the commands");
         };
+    }
+
+    /** Describes the commands that begin with the words; or else the one whose operands the last words are. */
+    private static String describe(CommandSession session, List<String> words) throws CommandFailedException {
+        var name = words.get(0) + ":" + words.get(1);
+        var spelled = name.replace(':', ' ');
+        if (!(session.get(name) instanceof GuardedCommand command)) {
+            throw new CommandFailedException(OperationIndex.INSTALLED
+                    .absence(name)
+                    .orElse("command not found: " + spelled + "; 'help' lists the commands"));
+        }
+        var selected = command.declared().stream()
+                .filter(syntax -> Collections.indexOfSubList(syntax.words(), words) == 0)
+                .sorted(Comparator.comparing(syntax -> String.join(" ", syntax.words())))
+                .toList();
+        if (selected.size() == 1) {
+            return selected.getFirst().description() + "\n"
+                    + selected.getFirst().usage(spelled);
+        }
+        if (selected.isEmpty()) {
+            return words.size() > 2
+                    ? describe(session, words.subList(0, words.size() - 1))
+                    : (command.description() + "\n" + command.usage().replace(name, spelled)).strip();
+        }
+        var table = new Table("Command", "Description");
+        selected.forEach(syntax -> table.row(String.join(" ", syntax.words()), syntax.summary()));
+        return table.toString().stripTrailing();
     }
 
     /** {@code json (COMMAND)}: of whatever a command answers. */

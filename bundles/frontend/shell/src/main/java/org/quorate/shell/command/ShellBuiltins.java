@@ -17,6 +17,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.shell.names.ShortNameBuiltin;
+import org.quorate.shell.server.WatchCommand;
 
 /**
  * The commands that belong to any shell: {@code grep}, {@code less}, {@code each}, {@code if}.
@@ -29,8 +30,7 @@ import org.quorate.shell.names.ShortNameBuiltin;
         immediate = true)
 public final class ShellBuiltins {
     private static final List<String> POSIX = List.of(
-            "cat", "clear", "date", "echo", "grep", "head", "less", "pwd", "cd", "ls", "sleep", "sort", "tail", "watch",
-            "wc");
+            "cat", "clear", "date", "echo", "grep", "head", "less", "pwd", "cd", "ls", "sleep", "sort", "tail", "wc");
     private static final List<String> PROCEDURAL =
             List.of("each", "if", "not", "throw", "try", "until", "while", "break", "continue");
     private static final List<String> BUILTIN = List.of(
@@ -60,7 +60,7 @@ public final class ShellBuiltins {
             Map.entry("gogo:echo", "Prints its arguments"),
             Map.entry("gogo:grep", "Keeps the lines that match a pattern"),
             Map.entry("gogo:head", "Keeps the first lines"),
-            Map.entry("gogo:history", "Lists the commands of this session"),
+            Map.entry("gogo:history", "Lists the commands that were typed at the prompt"),
             Map.entry("gogo:if", "Runs a script if another succeeds: if { ... } { ... } { ... }"),
             Map.entry("gogo:less", "Shows text page by page"),
             Map.entry("gogo:sleep", "Waits for a number of seconds"),
@@ -77,6 +77,7 @@ public final class ShellBuiltins {
     @Activate
     public ShellBuiltins(BundleContext context, @Reference CommandProcessor processor) {
         register(context, POSIX, () -> new PlainPosix(processor));
+        register(context, List.of("watch"), WatchCommand::new);
         register(context, PROCEDURAL, Procedural::new);
         register(context, BUILTIN, ShortNameBuiltin::new);
     }

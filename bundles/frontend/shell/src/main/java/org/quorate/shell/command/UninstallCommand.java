@@ -1,5 +1,6 @@
 package org.quorate.shell.command;
 
+import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
 import org.osgi.framework.BundleContext;
@@ -25,7 +26,8 @@ public final class UninstallCommand {
     /** Deletes no file. */
     @Descriptor("Uninstalls a plugin on this node until the node restarts")
     @Audited
-    public String uninstall(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
-        return changes.uninstall(changes.removable(bundle));
+    public String uninstall(CommandSession session, @Descriptor("id or symbolic name") String bundle)
+            throws CommandFailedException {
+        return changes.uninstall(changes.removable(session, bundle));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
+import org.apache.felix.service.command.Process;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
 import org.quorate.access.UserConfig;
@@ -50,7 +51,8 @@ public record DeclaredCommand(CommandDispatcher dispatcher, String name) impleme
 
         @Override
         public InputStream keyboard() {
-            return session.getKeyboard();
+            var process = Process.Utils.current();
+            return process == null || process.isTty(0) ? session.getKeyboard() : process.in(); // piped or redirected
         }
 
         @Override

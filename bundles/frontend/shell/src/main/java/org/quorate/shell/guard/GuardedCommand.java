@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginContext;
 import org.quorate.containment.PluginFaults;
+import org.quorate.operations.CommandDispatcher;
 import org.quorate.operations.declaration.CommandSyntax;
+import org.quorate.shell.command.Lockout;
+import org.quorate.spi.command.Audited;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.threads.Supervised;
 
@@ -68,9 +72,35 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
 
     /** Returns the syntax of each operation behind this command; empty if it is a Gogo method. */
     public List<CommandSyntax> declared() {
+        return dispatcher().map(dispatcher -> dispatcher.syntax(name())).orElse(List.of());
+    }
+
+    private Optional<CommandDispatcher> dispatcher() {
         return command.getClass() == CommandProxy.class && command.getTarget() instanceof DeclaredCommand declared
-                ? declared.dispatcher().syntax(name())
-                : List.of();
+                ? Optional.of(declared.dispatcher())
+                : Optional.empty();
+    }
+
+    /** Returns whether the declaration keeps one of these arguments out of the audit log. */
+    public boolean hasSecret(List<String> arguments) {
+        return dispatcher()
+                .map(dispatcher -> dispatcher.hasSecret(name(), arguments))
+                .orElseGet(() -> arguments.size() > publicArguments());
+    }
+
+    /** Returns whether the command has a secret parameter. */
+    public boolean takesSecrets() {
+        return dispatcher()
+                .map(dispatcher -> dispatcher.takesSecrets(name()))
+                .orElseGet(() -> publicArguments() < Integer.MAX_VALUE);
+    }
+
+    private int publicArguments() {
+        return overloads().stream()
+                .filter(method -> method.isAnnotationPresent(Audited.class))
+                .mapToInt(method -> method.getAnnotation(Audited.class).arguments())
+                .min()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** Returns the descriptions of the command's variants, one per line. */
@@ -142,6 +172,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
                         name() + " is not available, because its component failed; see bundle:diag "
                                 + service.origin().name());
             }
+            Lockout.check(session, name(), arguments);
             return command.execute(session, parsesItsArguments() ? asText(arguments) : arguments);
         } finally {
             ungetTarget();

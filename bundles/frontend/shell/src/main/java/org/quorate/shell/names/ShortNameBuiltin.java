@@ -12,7 +12,9 @@ public final class ShortNameBuiltin extends Builtin {
     @Override
     public boolean type(CommandSession session, String[] arguments) throws Exception {
         if (arguments.length == 0
-                || !(session.get("*:" + arguments[arguments.length - 1]) instanceof GuardedCommand command)) {
+                || arguments[arguments.length - 1].contains(":")
+                || !(ShortNameSession.commandOf(session, arguments[arguments.length - 1])
+                        instanceof GuardedCommand command)) {
             return super.type(session, arguments);
         }
         var scopes = command.name().split(":", 2)[0] + ":" + session.get("SCOPE");

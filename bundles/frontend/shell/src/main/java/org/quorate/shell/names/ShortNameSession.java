@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.CommandSessionImpl;
+import org.apache.felix.service.command.CommandSession;
 import org.jspecify.annotations.Nullable;
 import org.quorate.shell.guard.GuardedCommand;
 
@@ -37,10 +38,24 @@ public class ShortNameSession extends CommandSessionImpl {
 
     @Override
     public final @Nullable Object get(@Nullable String name) {
-        return name != null && name.startsWith(UNSCOPED)
-                ? resolve(name.substring(UNSCOPED.length()).toLowerCase(Locale.ROOT))
-                        .orElse(null)
-                : super.get(name);
+        if (name == null || !name.startsWith(UNSCOPED)) {
+            return super.get(name);
+        }
+        var word = name.substring(UNSCOPED.length()).toLowerCase(Locale.ROOT);
+        return NounCommand.isNoun(this, word)
+                ? new NounCommand(this, word, resolve(word))
+                : resolve(word).orElse(null);
+    }
+
+    /** Returns the command of a full or short name, even if the name is also a noun. */
+    public static @Nullable Object commandOf(CommandSession session, String name) {
+        var command = session.get(name.contains(":") ? name : UNSCOPED + name);
+        return command instanceof NounCommand noun ? noun.shortName().orElse(null) : command;
+    }
+
+    /** Returns whether the output of the session goes to a terminal. */
+    protected boolean hasTerminal() {
+        return false;
     }
 
     /** A script that sets {@code SCOPE} chooses its own order; the released names then apply in place of {@code *}. */

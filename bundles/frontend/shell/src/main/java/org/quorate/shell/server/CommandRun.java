@@ -6,11 +6,13 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.felix.gogo.runtime.Parser;
 import org.apache.felix.service.command.CommandSession;
 import org.quorate.shell.command.Operator;
 import org.quorate.shell.language.Rewriter;
 import org.quorate.shell.result.ExitCodes;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -30,13 +32,16 @@ final class CommandRun {
         this.sessions = sessions;
     }
 
-    int run(Hello hello, InputMode mode) {
+    int run(Hello hello, Set<ClientTrait> traits, InputMode mode) {
         PrintStream out = FrameOutput.printer(channel, FrameType.STDOUT);
         PrintStream err = FrameOutput.printer(channel, FrameType.STDERR);
         var input = new PipedOutputStream();
         try (var received = new PipedInputStream(input, INPUT_BUFFER_BYTES);
                 InputStream in = mode == InputMode.AT_ONCE ? received : new RequestedInput(received, channel);
-                NodeSession session = sessions.open(hello, in, out, err)) {
+                NodeSession session = sessions.open(hello, traits, in, out, err)) {
+            if (hello.columns() > 0) {
+                session.screen(Screen.of(hello, traits, hello::columns));
+            }
             session.put(
                     Operator.VARIABLE,
                     new ScriptOperator(err, Optional.of(in).filter(_ -> mode == InputMode.TERMINAL)));

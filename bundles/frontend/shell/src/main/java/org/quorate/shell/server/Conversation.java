@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.quorate.node.NodeHome;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -70,9 +71,10 @@ final class Conversation {
             }
             Hello hello = Hello.of(first.get());
             awaitServices();
+            var traits = ClientTrait.of(first.get());
             int code = hello.interactive()
-                    ? new PromptSession(channel, sessions, home, node).run(hello)
-                    : new CommandRun(channel, sessions).run(hello, InputMode.of(first.get()));
+                    ? new PromptSession(channel, sessions, home, node).run(hello, traits)
+                    : new CommandRun(channel, sessions).run(hello, traits, InputMode.of(first.get()));
             Thread.interrupted(); // a pending interrupt would close the socket
             channel.write(Frame.exit(code));
         } catch (MalformedFrameException e) {

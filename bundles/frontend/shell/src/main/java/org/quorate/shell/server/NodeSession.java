@@ -5,6 +5,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.channels.Channel;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.Parser;
@@ -12,11 +14,14 @@ import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Process;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
+import org.quorate.shell.command.Lockout;
 import org.quorate.shell.guard.PluginCode;
 import org.quorate.shell.guard.PluginConverters;
 import org.quorate.shell.language.Quotes;
 import org.quorate.shell.language.Rewriter;
+import org.quorate.shell.names.NounCommand;
 import org.quorate.shell.names.ShortNameSession;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Hello;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.SessionVariables;
@@ -28,15 +33,18 @@ final class NodeSession extends ShortNameSession {
 
     /** Creates the sessions of one server. */
     record Factory(CommandProcessorImpl processor, PluginConverters converters) {
-        NodeSession open(Hello hello, InputStream in, OutputStream out, OutputStream err) {
+        NodeSession open(Hello hello, Set<ClientTrait> traits, InputStream in, OutputStream out, OutputStream err) {
             var session = new NodeSession(this, in, out, err);
             session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
+            session.put(Lockout.OVER_SSH, traits.contains(ClientTrait.SSH));
+            session.put(NounCommand.AT_PROMPT, hello.interactive());
             return session;
         }
     }
 
     private final PluginConverters converters;
     private volatile Supplier<InputStream> keyboard;
+    private volatile Optional<Screen> screen = Optional.empty();
 
     private NodeSession(Factory factory, InputStream in, OutputStream out, OutputStream err) {
         super(factory.processor, in, out, err);
@@ -71,6 +79,20 @@ final class NodeSession extends ShortNameSession {
                 out.println(text);
             }
         }
+    }
+
+    void screen(Screen terminal) {
+        screen = Optional.of(terminal);
+    }
+
+    /** Returns the terminal of the client; empty if its output goes to a pipe or a file. */
+    Optional<Screen> screen() {
+        return screen;
+    }
+
+    @Override
+    protected boolean hasTerminal() {
+        return screen.isPresent();
     }
 
     /** Sets the source of {@link #getKeyboard}, which is called on the thread of the command. */

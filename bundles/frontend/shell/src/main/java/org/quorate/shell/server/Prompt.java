@@ -2,6 +2,7 @@ package org.quorate.shell.server;
 
 import java.io.IOError;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Objects;
@@ -10,7 +11,6 @@ import org.apache.felix.gogo.jline.Expander;
 import org.apache.felix.gogo.jline.Highlighter;
 import org.apache.felix.gogo.jline.Parser;
 import org.apache.felix.gogo.jline.Shell;
-import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
@@ -20,6 +20,7 @@ import org.jline.reader.History;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.DefaultHighlighter;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStyle;
@@ -27,17 +28,13 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.node.NodeHome;
 import org.quorate.shell.command.Operator;
 import org.quorate.shell.command.SessionCommands;
-import org.quorate.shell.names.ShortNameSessions;
+import org.quorate.shell.names.NounCommand;
 import org.quorate.shell.wire.SecretInput;
 
 /** Reads, runs and prints statements. Gogo's own loop is not used, because it prints Java exceptions and exits on an Error. */
 final class Prompt {
     private static final String PROFILE = "gosh_profile";
     private static final long INTERRUPT_TIMEOUT_MILLIS = 1000;
-
-    /** Lines that are not saved in the history. */
-    private static final String SECRET_LINES =
-            "*settings*set *password*:*settings*set *passphrase*:*settings*set *secret*:*settings*set *token*";
 
     private final NodeSession session;
     private final CommandSession jobs;
@@ -51,13 +48,13 @@ final class Prompt {
         this.jobs = session;
         this.terminal = terminal;
         this.home = home;
-        session.put(LineReader.HISTORY_FILE, home.run().resolve("shell.history"));
-        session.put(LineReader.HISTORY_IGNORE, SECRET_LINES);
+        var history = new CommandHistory(session, home.run().resolve("shell.history"));
         reader = LineReaderBuilder.builder()
+                .history(history)
                 .terminal(terminal)
                 .variables(session.getVariables())
                 .completer(new LineCompleter(session))
-                .highlighter(new Highlighter(session))
+                .highlighter(hasColor() ? new Highlighter(withNouns(session)) : new DefaultHighlighter())
                 .parser(new Parser())
                 .expander(new Expander(session) {
                     /** Elsewhere in a line, an exclamation mark is text, as in the token ID {@code alice@pve!backup}. */
@@ -71,7 +68,7 @@ final class Prompt {
         session.put(Shell.VAR_TERMINAL, terminal);
         session.put(Shell.VAR_READER, reader);
         session.put(Shell.VAR_COMPLETIONS, new HashMap<>());
-        session.put(Shell.VAR_PROCESSOR, new ShortNameSessions((CommandProcessorImpl) session.processor()));
+        session.put(Shell.VAR_PROCESSOR, session.processor());
         session.put(Shell.VAR_SESSION, session);
         session.put(Shell.VAR_PROMPT, "quorate@" + node + "> ");
         session.put("NODE", node);
@@ -85,6 +82,23 @@ final class Prompt {
         session.setJobListener(this::jobChanged);
         terminal.handle(Terminal.Signal.INT, _ -> interrupt(jobs.foregroundJob()));
         terminal.handle(Terminal.Signal.TSTP, _ -> suspend(jobs.foregroundJob()));
+    }
+
+    private boolean hasColor() {
+        return session.screen().filter(Screen::color).isPresent();
+    }
+
+    /** Returns a view in which a noun is a variable with a function, so that the highlighter does not mark it as a mistake. */
+    private static CommandSession withNouns(CommandSession session) {
+        return (CommandSession) Proxy.newProxyInstance(
+                CommandSession.class.getClassLoader(), new Class<?>[] {CommandSession.class}, (_, method, values) -> {
+                    var result = method.invoke(session, values);
+                    return result == null
+                                    && method.getName().equals("get")
+                                    && session.get("*:" + values[0]) instanceof NounCommand noun
+                            ? noun
+                            : result;
+                });
     }
 
     /** Ends the loop after the current statement. */
@@ -121,7 +135,8 @@ final class Prompt {
     }
 
     private @Nullable Object execute(String line) throws Exception {
-        var result = session.execute(line);
+        // With arguments or in a script, this short name is that of the file system's history.
+        var result = session.execute(line.replaceFirst("^\\s*history\\s*(?=$|\\|)", "gogo:history "));
         session.put(Shell.VAR_RESULT, result);
         if (result != null && !Boolean.FALSE.equals(session.get(".Gogo.format"))) {
             var text = session.format(result, Converter.INSPECT);
@@ -141,7 +156,7 @@ final class Prompt {
             statement.call();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
             session.put(Shell.VAR_EXCEPTION, e);
-            var red = AttributedStyle.DEFAULT.foreground(AttributedStyle.RED);
+            var red = hasColor() ? AttributedStyle.DEFAULT.foreground(AttributedStyle.RED) : AttributedStyle.DEFAULT;
             terminal.writer().println(new AttributedString(Failure.report(e), red).toAnsi(terminal));
         } finally {
             terminal.setAttributes(attributes);

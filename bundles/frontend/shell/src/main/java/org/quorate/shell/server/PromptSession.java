@@ -7,11 +7,13 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Set;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.quorate.node.NodeHome;
 import org.quorate.shell.result.ExitCodes;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
@@ -37,10 +39,12 @@ final class PromptSession {
         this.home = home;
     }
 
-    int run(Hello hello) throws IOException {
+    int run(Hello hello, Set<ClientTrait> traits) throws IOException {
         try (var terminal = new ClientTerminal(hello.term(), channel);
-                var session = sessions.open(hello, terminal.commandInput, terminal.output(), terminal.output())) {
+                var session =
+                        sessions.open(hello, traits, terminal.commandInput, terminal.output(), terminal.output())) {
             resize(terminal, hello.columns(), hello.rows());
+            session.screen(Screen.of(hello, traits, terminal::getWidth));
             var prompt = new Prompt(session, terminal, terminal.commandInput, home, node);
             Thread.ofVirtual().name("shell-input").start(() -> pump(terminal, prompt, session));
             prompt.run();

@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
  *
  * @param interactive a prompt is wanted; else the command is run
  * @param term type of the client's terminal, as in {@code TERM}
- * @param columns of its window, 0 if unknown
+ * @param columns of its window, 0 if unknown; for a command, 0 unless its output goes to a terminal
  * @param rows of its window, 0 if unknown
  * @param command for Gogo; empty if interactive
  * @param user who is there, as {@code root@pam}; empty: the user of the node. It is believed, as only that user and root can connect

@@ -12,11 +12,17 @@ public final class SecretInput {
 
     /** Returns whether a single statement reads a secret. */
     public static boolean isReadBy(CharSequence statement) {
-        return COMMANDS.matcher(statement).matches();
+        var plain = withoutProgram(statement);
+        return COMMANDS.matcher(plain).matches()
+                || COMMANDS.matcher(plain.replaceFirst("^([\\w-]+)\\s+", "$1:")).matches();
+    }
+
+    private static String withoutProgram(CharSequence statement) {
+        return statement.toString().strip().replaceFirst("^quorate\\s+", "");
     }
 
     /** Returns the prompt for such a statement. */
     public static String prompt(CharSequence statement) {
-        return statement.toString().strip().matches("(?s)(plugin:)?settings\\b.*") ? "Value: " : "New password: ";
+        return withoutProgram(statement).matches("(?s)(plugin[:\\s]+)?settings\\b.*") ? "Value: " : "New password: ";
     }
 }

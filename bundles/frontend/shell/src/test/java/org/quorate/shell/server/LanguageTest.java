@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.felix.gogo.jline.Posix;
 import org.apache.felix.gogo.jline.Procedural;
@@ -59,7 +60,7 @@ class LanguageTest {
     private String run(String program) throws Exception {
         var out = new PrintStream(output, true, UTF_8);
         try (var session = new NodeSession.Factory(processor, new PluginConverters(processor, List::of))
-                .open(Hello.command(""), InputStream.nullInputStream(), out, out)) {
+                .open(Hello.command(""), Set.of(), InputStream.nullInputStream(), out, out)) {
             session.print(session.execute(program), out, out, true);
         }
         var text = output.toString(UTF_8).strip().replace('\n', '/');

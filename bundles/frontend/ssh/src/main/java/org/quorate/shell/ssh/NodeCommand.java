@@ -17,10 +17,12 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.jspecify.annotations.Nullable;
 import org.quorate.input.LimitedInput;
+import org.quorate.shell.wire.ClientTrait;
 import org.quorate.shell.wire.Frame;
 import org.quorate.shell.wire.FrameChannel;
 import org.quorate.shell.wire.FrameType;
 import org.quorate.shell.wire.Hello;
+import org.quorate.shell.wire.InputMode;
 import org.quorate.shell.wire.ShellSocket;
 
 /** A channel of an SSH client, connected with the shell of the node like any other client of that. */
@@ -90,18 +92,29 @@ final class NodeCommand implements Command {
                         size(about, Environment.ENV_COLUMNS),
                         size(about, Environment.ENV_LINES),
                         "")
-                : Hello.command(command);
-        node.write(hello.by(user).frame());
+                : new Hello(
+                        false,
+                        about.getOrDefault(Environment.ENV_TERM, "dumb"),
+                        size(about, Environment.ENV_COLUMNS),
+                        0,
+                        command);
+        node.write(frame(hello.by(user), about));
         environment.addSignalListener((_, _) -> resize(node, environment.getEnv()), Signal.WINCH);
         Thread.ofVirtual().name("ssh-input").start(() -> forward(node));
         Thread.ofVirtual().name("ssh-output").start(() -> answer(node));
+    }
+
+    private static Frame frame(Hello hello, Map<String, String> environment) {
+        var traits = ClientTrait.of(environment);
+        traits.add(ClientTrait.SSH);
+        return ClientTrait.frame(hello, InputMode.AT_ONCE, traits);
     }
 
     /** Runs all of the input as one script, as {@code quorate shell} does. */
     private void runScript(FrameChannel node, String user) {
         try {
             var script = new String(new LimitedInput(input).readAllBytes(), UTF_8);
-            var hello = Hello.command(script).by(user).frame();
+            var hello = frame(Hello.command(script).by(user), Map.of());
             if (hello.payload().length > Frame.MAX_PAYLOAD_BYTES) {
                 throw new LimitedInput.TooLargeException();
             }
