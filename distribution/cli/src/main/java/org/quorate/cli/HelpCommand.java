@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.client.OutputTerminal;
 import org.quorate.cli.options.HomeOption;
 import org.quorate.launcher.StartException;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ final class HelpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         if (command.isEmpty()) {
-            System.out.print(CommandCatalog.help(Distribution.catalog(), pluginCommands()));
+            System.out.print(OutputTerminal.restyle(CommandCatalog.help(Distribution.catalog(), pluginCommands())));
             return 0;
         }
         var arguments = new ArrayList<>(command);

@@ -30,7 +30,7 @@ class SshShellTest {
 
     @BeforeEach
     void start() throws IOException {
-        Requires.programs("ssh", "ssh-keygen");
+        Requires.programs("ssh", "ssh-keygen", "script");
         var configuration = Files.writeString(
                 folder.resolve("corosync.conf"), LoneNode.configuration("udpu", NETWORK + 1, NETWORK + 2));
         for (int node = 1; node <= 2; node++) {
@@ -116,6 +116,19 @@ class SshShellTest {
             assertThat(piped.output()).as(terminal).contains("quorate=yes");
             assertThat(piped.exitCode()).as(terminal).isZero();
         }
+        assertThat(ssh("ssh://" + first, "quorate file put a \"x{1,2}y\" && file show a")
+                        .output())
+                .contains("x{1,2}y");
+        var atTerminal = "stty cols 80 rows 24; ssh -F " + config + " -t ssh://" + first + " quorate status";
+        assertThat(Command.of("script", "-qc", atTerminal, "/dev/null").run().output())
+                .contains("n1 (local)");
+        for (var command :
+                List.of("bundle stop org.quorate.shell.ssh", "bundle stop org.quorate.access", "feature disable ssh")) {
+            assertThat(ssh("ssh://" + first, command).output())
+                    .as(command)
+                    .contains("because this SSH session needs it");
+        }
+
         var through = ssh("-J", first, "ssh://" + second, "status:log");
         assertThat(through.output())
                 .contains("login refused; rhost=127.0.0.1 user=root@pam", "logged in; rhost=127.0.0.1 user=root@pam");

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import org.quorate.cli.client.OutputTerminal;
 import org.quorate.launcher.StartException;
 
 /** Prints a result in the format that the options select. */
@@ -24,10 +25,18 @@ record Output(PrintStream out, String format, TextTable table, boolean quiet) {
             throw arguments.error(
                     "--output-format: found " + format + ", must be one of " + String.join(", ", FORMATS));
         }
-        if (arguments.takeFlag("human-readable")) {
-            throw arguments.error("--human-readable 1 is not supported; sizes are always bytes, and times are seconds");
+        // An option for the layout selects that of Proxmox VE, also at a terminal.
+        var given = arguments.options().keySet();
+        boolean readable = arguments.takeFlag("human-readable");
+        var style = OutputTerminal.style()
+                .filter(_ -> !given.contains("noborder")
+                        && !given.contains("noheader")
+                        && (readable || !given.contains("human-readable")));
+        if (readable && style.isEmpty()) {
+            throw arguments.error(
+                    "--human-readable 1 is not supported in a pipe or with a layout option; there, sizes are bytes and times are seconds");
         }
-        var table = new TextTable(!arguments.takeFlag("noborder"), !arguments.takeFlag("noheader"));
+        var table = new TextTable(!arguments.takeFlag("noborder"), !arguments.takeFlag("noheader"), style);
         return new Output(out, format, table, arguments.takeFlag("quiet"));
     }
 

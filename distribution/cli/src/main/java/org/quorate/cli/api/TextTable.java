@@ -9,17 +9,22 @@ import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.quorate.operations.terminal.TerminalStyle;
 
 /** Formats a list of objects as a table with one column per field, and an object as a table of keys and values. */
-record TextTable(boolean border, boolean header) {
+record TextTable(boolean border, boolean header, Optional<TerminalStyle> style) {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
     String of(JsonValue result, List<String> firstColumns) {
         return switch (result) {
+            case JsonArray list when list.isEmpty() && style.isPresent() -> "The list is empty.\n";
+            case JsonObject object
+            when !object.isEmpty() && style.isPresent() -> style.get().restyle(fields(object));
             case JsonArray list
             when list.stream().allMatch(JsonObject.class::isInstance) -> ofObjects(list, firstColumns);
             case JsonArray list -> list.stream().map(item -> cell(item) + "\n").collect(joining());
@@ -34,6 +39,17 @@ record TextTable(boolean border, boolean header) {
                 text.getString().lines().map(line -> printable(line) + "\n").collect(joining());
             default -> result.equals(JsonValue.NULL) ? "" : result + "\n";
         };
+    }
+
+    /** Returns one line per field, with nested objects indented, as the shell prints them. */
+    private static String fields(JsonObject object) {
+        return new TreeMap<>(object)
+                .entrySet().stream()
+                        .map(field -> printable(field.getKey()) + ":"
+                                + (field.getValue() instanceof JsonObject nested
+                                        ? "\n" + fields(nested).indent(2)
+                                        : " " + cell(field.getValue()) + "\n"))
+                        .collect(joining());
     }
 
     private String ofObjects(JsonArray list, List<String> first) {
@@ -73,6 +89,9 @@ record TextTable(boolean border, boolean header) {
     private String format(List<String> columns, List<List<String>> body) {
         if (body.isEmpty()) {
             return "";
+        }
+        if (style.isPresent()) {
+            return style.get().table(columns.stream().map(TextTable::printable).toList(), body);
         }
         var rows = new ArrayList<>(body);
         if (header) {

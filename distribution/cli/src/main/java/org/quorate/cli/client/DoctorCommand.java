@@ -41,7 +41,7 @@ public final class DoctorCommand implements Callable<Integer> {
         Thread.ofPlatform().daemon().name("doctor").start(request);
         try {
             var answer = request.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            System.out.print(answer.output());
+            System.out.print(json ? answer.output() : OutputTerminal.restyle(answer.output()));
             System.err.print(answer.errors());
             if (answer.output().isEmpty()) {
                 throw StartException.environment("the node cannot run its health checks; try 'pvecm status'");
@@ -61,7 +61,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private int print(HealthReport report) {
-        System.out.print(json ? Json.createObjectBuilder(report.document()).build() + "\n" : report.text());
+        System.out.print(
+                json
+                        ? Json.createObjectBuilder(report.document()).build() + "\n"
+                        : OutputTerminal.restyle(report.text()));
         return report.exitCode();
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,10 +88,9 @@ public final class TimelineCommand implements Callable<Integer> {
                 .option("--type", types.isEmpty() ? null : types)
                 .option("--limit", limit)
                 .toString();
-        return CommandClient.run(
+        return CommandClient.show(
                 directory,
                 json ? CommandClient.json(line) : line,
-                InputStream.nullInputStream(),
                 new FileOutputStream(FileDescriptor.out),
                 new FileOutputStream(FileDescriptor.err));
     }
@@ -113,7 +111,7 @@ public final class TimelineCommand implements Callable<Integer> {
                 List.of(new LocalSource(name, files, List::of, Runnable::run)), query, Duration.ofSeconds(1));
         System.out.writeBytes((json
                         ? EventCodec.json(TimelineJson.of(timeline)) + "\n"
-                        : TimelineText.of(timeline, query.types(), ZoneId.systemDefault()))
+                        : OutputTerminal.restyle(TimelineText.of(timeline, query.types(), ZoneId.systemDefault())))
                 .getBytes(UTF_8));
         System.out.flush();
         if (!local) {

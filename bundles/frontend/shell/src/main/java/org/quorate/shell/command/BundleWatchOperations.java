@@ -84,7 +84,7 @@ public final class BundleWatchOperations implements OperationProvider {
     }
 
     @Operation("""
-            Replace a bundle on this node whenever its JAR file changes, or list the watched bundles.
+            List the watched bundles, or replace a bundle on this node whenever its JAR file changes.
             Without FILE, the file is the bundle's artifact in the local Maven repository. Each change passes the checks of \
             'quorate bundle update'. A watch lasts until the node or its shell bundle restarts.""")
     @Command("bundle watch {bundle} {file}")

@@ -2,16 +2,20 @@ package org.quorate.shell.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.spi.command.ResultRenderer;
+import org.quorate.spi.command.Table;
 
 /** Prints the result of {@code help} with one paragraph per scope. The descriptions are only in its JSON form. */
 @Component
 public final class HelpOverview implements ResultRenderer {
     private static final int WIDTH = 100;
     private static final int INDENT = 13;
+    private static final String HINT =
+            "\nRun a command as NOUN VERB. For details, use 'help NOUN', 'help NOUN VERB' or 'help --all'.\n";
 
     /** A command with its scope. */
     public record Entry(String command, String description) {}
@@ -23,13 +27,8 @@ public final class HelpOverview implements ResultRenderer {
                 || !list.stream().allMatch(Entry.class::isInstance)) {
             return Optional.empty();
         }
-        var scopes = new TreeMap<String, List<String>>();
-        for (var entry : list) {
-            var words = ((Entry) entry).command.split(":", 2);
-            scopes.computeIfAbsent(words[0] + ":", _ -> new ArrayList<>()).add(words[1]);
-        }
         var text = new StringBuilder();
-        scopes.forEach((scope, functions) -> {
+        scopes(list).forEach((scope, functions) -> {
             text.append(scope).repeat(' ', Math.max(0, INDENT - scope.length()));
             for (var function : functions) {
                 if (text.length() - text.lastIndexOf("\n") + function.length() > WIDTH) {
@@ -39,7 +38,22 @@ public final class HelpOverview implements ResultRenderer {
             }
             text.append('\n');
         });
-        return Optional.of(text
-                + "\nRun a command as NOUN VERB. For details, use 'help NOUN', 'help NOUN VERB' or 'help --all'.\n");
+        return Optional.of(text + HINT);
+    }
+
+    /** Returns the overview of {@link Entry} objects as a table, which a terminal fits to its width. */
+    public static String table(List<?> entries) {
+        var table = new Table("Noun", "Verbs");
+        scopes(entries).forEach((scope, functions) -> table.row(scope.replace(":", ""), String.join(" ", functions)));
+        return table + HINT;
+    }
+
+    private static Map<String, List<String>> scopes(List<?> entries) {
+        var scopes = new TreeMap<String, List<String>>();
+        for (var entry : entries) {
+            var words = ((Entry) entry).command.split(":", 2);
+            scopes.computeIfAbsent(words[0] + ":", _ -> new ArrayList<>()).add(words[1]);
+        }
+        return scopes;
     }
 }

@@ -146,6 +146,10 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
             throw new CommandFailedException(name() + ": " + abandoned.get()
                     + " earlier calls are still blocked; update or remove plugin " + service.origin());
         }
+        var words = arguments.stream()
+                .takeWhile(CharSequence.class::isInstance)
+                .map(String::valueOf)
+                .toList();
         var returned = new CountDownLatch(1);
         try {
             watch(returned);
@@ -153,7 +157,9 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
             if (result == null && !service.origin().builtIn() && promisesResult()) {
                 PluginFaults.report(service.origin(), "command " + name() + " returned null", null);
             }
-            return MaskedResults.of(name(), result, session);
+            var masked = MaskedResults.of(name(), result, session);
+            LastCommand.record(session, this, words, masked);
+            return masked;
         } catch (CommandFailedException | InterruptedException | InterruptedIOException e) {
             throw e;
         } catch (InvocationTargetException e) { // how Gogo passes on an Error

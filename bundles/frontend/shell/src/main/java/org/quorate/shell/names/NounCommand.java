@@ -22,7 +22,6 @@ import org.quorate.shell.result.ExitCodes;
 import org.quorate.shell.result.Json;
 import org.quorate.shell.result.JsonText;
 import org.quorate.spi.command.CommandFailedException;
-import org.quorate.spi.command.ProgramResult;
 
 /**
  * Runs {@code NOUN VERB} and {@code quorate NOUN VERB} as {@code NOUN:VERB}.
@@ -97,7 +96,8 @@ public record NounCommand(ShortNameSession session, String noun, Optional<Object
             throw new CommandFailedException(
                     "--home does not apply in the shell, which belongs to one node; omit the option", USAGE);
         }
-        if (options.stream().anyMatch(HELP::contains) || options.indexOf("help") == 1) {
+        if (options.stream().anyMatch(HELP::contains)
+                || (options.indexOf("help") == 1 && withVerb(words).isEmpty())) {
             return help(
                     caller,
                     options.stream()
@@ -166,16 +166,22 @@ public record NounCommand(ShortNameSession session, String noun, Optional<Object
         }
         boolean hasVerb = withVerb(words(arguments)).isPresent();
         boolean applies;
-        if (hasVerb && Boolean.TRUE.equals(session.get(AT_PROMPT))) {
+        if (hasVerb
+                && (Boolean.TRUE.equals(session.get(AT_PROMPT))
+                        || (isBuiltIn(function) && texts(arguments).contains(JSON)))) {
             applies = false;
         } else if (function instanceof GuardedCommand command
                 && !command.declared().isEmpty()) {
             applies = command.declared().stream().anyMatch(syntax -> accepts(syntax, texts(arguments)));
         } else {
             // The arguments of a method are unknown. No built-in one takes a verb.
-            applies = !hasVerb || (function instanceof GuardedCommand command && !command.isBuiltIn());
+            applies = !hasVerb || !isBuiltIn(function);
         }
         return applies ? Optional.of(new CommandCall(function, new ArrayList<>(arguments))) : Optional.empty();
+    }
+
+    private static boolean isBuiltIn(Function function) {
+        return !(function instanceof GuardedCommand command) || command.isBuiltIn();
     }
 
     private static boolean accepts(CommandSyntax syntax, List<String> arguments) {
@@ -210,7 +216,10 @@ public record NounCommand(ShortNameSession session, String noun, Optional<Object
         var first = words.getFirst();
         var verbs = verbs(session, first);
         if (words.size() == 1 && !verbs.isEmpty()) {
-            return new ProgramResult(USAGE, help(caller, words) + "\n", "", Optional.empty());
+            throw new CommandFailedException(
+                    first + ": the verb is missing; the commands are " + String.join(", ", verbs) + "; see 'help "
+                            + first + "'",
+                    USAGE);
         }
         var absence = OperationIndex.INSTALLED.entries().stream()
                 .map(OperationIndex.Entry::name)

@@ -2,13 +2,16 @@ package org.quorate.shell.result;
 
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.quorum.QuorumStatus.Device;
 import org.quorate.quorum.advice.DeviceState;
 import org.quorate.shell.result.ClusterReport.ClusterInformation;
+import org.quorate.spi.command.Table;
 
 /** The layout of {@code pvecm} and {@code corosync-quorumtool} of corosync 3. */
 public final class QuorumText {
@@ -42,15 +45,56 @@ public final class QuorumText {
      */
     public record Columns(boolean hex, boolean device, Function<QuorumStatus.Node, String> label) {}
 
+    /** Returns a report for a terminal, with decimal node IDs and a table of the members by name; empty for any other result. */
+    public static Optional<String> withNames(Object result) {
+        return switch (result) {
+            case ClusterReport report -> Optional.of(status(report, true));
+            case MembershipReport report -> Optional.of(table(report.quorum(), QDEVICE));
+            default -> Optional.empty();
+        };
+    }
+
+    private static String table(QuorumStatus status, DeviceLabels labels) {
+        int columns = status.device().isPresent() ? 5 : 4;
+        var table = new Table(Arrays.copyOf(new String[] {"Name", "ID", "Votes", "Address", labels.word()}, columns));
+        for (var node : status.nodes()) {
+            String[] cells = {
+                Table.printable(node.name()) + (node.nodeId() == status.localNodeId() ? " (local)" : ""),
+                id(node.nodeId(), false),
+                Integer.toString(node.votes()),
+                node.address(),
+                seen(status, node.nodeId())
+            };
+            table.row(Arrays.copyOf(cells, columns));
+        }
+        status.device()
+                .ifPresent(device -> table.row(
+                        labels.title(),
+                        "0",
+                        device.cast() ? Integer.toString(device.votes()) : "0 of " + device.votes(),
+                        "",
+                        ""));
+        return table.toString();
+    }
+
     static String status(ClusterReport report) {
+        return status(report, false);
+    }
+
+    private static String status(ClusterReport report, boolean withNames) {
         var text = new StringBuilder();
         report.cluster().ifPresent(cluster -> cluster(text, cluster));
         var labels = report.device()
                 .filter(device -> !device.isQDevice())
                 .map(DeviceLabels::of)
                 .orElse(QDEVICE);
-        quorum(text, report.quorum(), report.at(), true, labels);
-        membership(text, report.quorum(), ADDRESSES, labels);
+        quorum(text, report.quorum(), report.at(), !withNames, labels);
+        if (withNames) {
+            title(text.append('\n'), "Membership information");
+            text.append(table(report.quorum(), labels));
+        } else {
+            membership(text, report.quorum(), ADDRESSES, labels);
+        }
         // With a QDevice that votes, the output is exactly that of Proxmox VE.
         report.device()
                 .filter(device -> !device.isQDevice() || !device.voting())

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.channels.Channel;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -31,8 +32,9 @@ final class NodeSession extends ShortNameSession {
     /** Formatting a plugin's object can include the timeouts of converters and renderers. */
     private static final Duration FORMAT_TIMEOUT = PluginCode.TIMEOUT.multipliedBy(3);
 
-    /** Creates the sessions of one server. */
-    record Factory(CommandProcessorImpl processor, PluginConverters converters) {
+    /** Creates the sessions of one server. The names of the nodes are by their decimal ID. */
+    record Factory(
+            CommandProcessorImpl processor, PluginConverters converters, Supplier<Map<String, String>> nodeNames) {
         NodeSession open(Hello hello, Set<ClientTrait> traits, InputStream in, OutputStream out, OutputStream err) {
             var session = new NodeSession(this, in, out, err);
             session.put(SessionVariables.USER, hello.user().isEmpty() ? Hello.systemUser() : hello.user());
@@ -43,12 +45,14 @@ final class NodeSession extends ShortNameSession {
     }
 
     private final PluginConverters converters;
+    private final Supplier<Map<String, String>> nodeNames;
     private volatile Supplier<InputStream> keyboard;
     private volatile Optional<Screen> screen = Optional.empty();
 
     private NodeSession(Factory factory, InputStream in, OutputStream out, OutputStream err) {
         super(factory.processor, in, out, err);
         converters = factory.converters;
+        nodeNames = factory.nodeNames;
         keyboard = () -> in;
         var standard = new SessionChannels(in, out);
         channels = new Channel[] {standard, standard, out.equals(err) ? standard : new SessionChannels(in, err)};
@@ -67,18 +71,24 @@ final class NodeSession extends ShortNameSession {
         return process.isTty(1) && process.job().parent() == null;
     }
 
-    /** Prints the result of a statement. */
+    /** Prints the result of a statement. It is styled only if it goes to the client, and that has a terminal. */
     void print(@Nullable Object result, PrintStream out, PrintStream err, boolean toClient) {
+        if (result == null) {
+            return;
+        }
+        String plain;
         if (result instanceof ProgramResult program) {
             err.print(program.errors());
             err.flush();
-            out.print(program.output());
-        } else if (result != null) {
+            plain = program.output();
+        } else {
             var text = format(result, INSPECT);
-            if (!text.isEmpty()) {
-                out.println(text);
-            }
+            plain = text.isEmpty() ? "" : text + "\n";
         }
+        out.print(screen.filter(_ -> toClient)
+                .map(terminal -> new TerminalText(this, terminal, nodeNames).of(result, plain))
+                .orElse(plain));
+        out.flush();
     }
 
     void screen(Screen terminal) {

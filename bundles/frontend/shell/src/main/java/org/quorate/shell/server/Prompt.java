@@ -1,7 +1,10 @@
 package org.quorate.shell.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOError;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -12,7 +15,6 @@ import org.apache.felix.gogo.jline.Highlighter;
 import org.apache.felix.gogo.jline.Parser;
 import org.apache.felix.gogo.jline.Shell;
 import org.apache.felix.service.command.CommandSession;
-import org.apache.felix.service.command.Converter;
 import org.apache.felix.service.command.Function;
 import org.apache.felix.service.command.Job;
 import org.jline.reader.EndOfFileException;
@@ -138,11 +140,9 @@ final class Prompt {
         // With arguments or in a script, this short name is that of the file system's history.
         var result = session.execute(line.replaceFirst("^\\s*history\\s*(?=$|\\|)", "gogo:history "));
         session.put(Shell.VAR_RESULT, result);
-        if (result != null && !Boolean.FALSE.equals(session.get(".Gogo.format"))) {
-            var text = session.format(result, Converter.INSPECT);
-            if (!text.isEmpty()) {
-                terminal.writer().println(text);
-            }
+        if (!Boolean.FALSE.equals(session.get(".Gogo.format"))) {
+            var out = new PrintStream(terminal.output(), true, UTF_8);
+            session.print(result, out, out, true);
         }
         for (Job job = jobs.foregroundJob(); job != null; job = jobs.foregroundJob()) { // resumed with fg
             awaitForeground(job, 0);

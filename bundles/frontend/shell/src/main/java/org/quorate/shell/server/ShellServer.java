@@ -12,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.Converter;
@@ -24,12 +27,14 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.quorate.config.KnownNodes;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.shell.audit.CommandAudit;
 import org.quorate.shell.guard.DeclaredCommands;
 import org.quorate.shell.guard.PluginConverters;
 import org.quorate.shell.wire.FrameChannel;
+import org.quorate.spi.command.Table;
 import org.quorate.threads.Supervised;
 
 /** Listens on the socket of the node and serves each client on a thread of its own. */
@@ -61,12 +66,15 @@ public final class ShellServer {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable NodeIdentity identity;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable KnownNodes nodes;
+
     /** Listens from now on. */
     @Activate
     public ShellServer(@Reference NodeHome home, @Reference CommandProcessor processor) throws IOException {
         this.home = home;
         var gogo = (CommandProcessorImpl) processor;
-        this.sessions = new NodeSession.Factory(gogo, new PluginConverters(gogo, () -> converters));
+        this.sessions = new NodeSession.Factory(gogo, new PluginConverters(gogo, () -> converters), this::nodeNames);
         this.place = SocketPlace.in(home.run());
         this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(place.socket()));
@@ -92,6 +100,15 @@ public final class ShellServer {
         } finally {
             sessions.converters().close();
         }
+    }
+
+    private Map<String, String> nodeNames() {
+        return Stream.ofNullable(nodes)
+                .flatMap(known -> known.members().nodes().stream())
+                .collect(Collectors.toMap(
+                        node -> Integer.toUnsignedString(node.nodeId()),
+                        node -> Table.printable(node.name()),
+                        (first, _) -> first));
     }
 
     private void accept() {

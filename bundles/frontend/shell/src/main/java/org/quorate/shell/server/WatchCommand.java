@@ -129,6 +129,6 @@ public final class WatchCommand implements Function {
         for (var left = timeout; left.isPositive() && keyboard.available() == 0; left = left.minus(POLL)) {
             Thread.sleep(POLL);
         }
-        return keyboard.available() > 0 && keyboard.readNBytes(keyboard.available()).length > 0;
+        return keyboard.available() > 0 && keyboard.read() >= 0;
     }
 }

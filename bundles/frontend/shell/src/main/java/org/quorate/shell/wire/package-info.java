@@ -9,7 +9,7 @@
  * thread and may be written by several.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.shell.wire;
 

@@ -13,7 +13,7 @@ import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
 import org.junit.jupiter.api.Test;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.shell.names.ShortNameBuiltin;
-import org.quorate.shell.names.ShortNameSessions;
+import org.quorate.shell.names.ShortNameSession;
 
 class GuardedCommandsTest {
     /** A command service. */
@@ -25,7 +25,7 @@ class GuardedCommandsTest {
     }
 
     @Test
-    void typeAndTheSessionsOfWatchResolveAShortNameLikeTheShell() throws Exception {
+    void typeResolvesAShortNameLikeTheShell() throws Exception {
         var threadIO = new ThreadIOImpl();
         var processor = new CommandProcessorImpl(threadIO);
         for (var scope : List.of("rest", "ssh")) {
@@ -37,8 +37,7 @@ class GuardedCommandsTest {
         processor.addCommand("gogo", new ShortNameBuiltin(), "type");
         var output = new ByteArrayOutputStream();
         threadIO.start();
-        try (var session =
-                new ShortNameSessions(processor).createSession(InputStream.nullInputStream(), output, output)) {
+        try (var session = new ShortNameSession(processor, InputStream.nullInputStream(), output, output)) {
             assertThat(session.execute("type port")).isEqualTo(true);
             assertThat(output.toString(UTF_8)).isEqualTo("port is String rest:port()\n");
             assertThat(session.get("*:port")).isSameAs(session.get("rest:port"));

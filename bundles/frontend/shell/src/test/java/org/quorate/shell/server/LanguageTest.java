@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ class LanguageTest {
 
     private String run(String program) throws Exception {
         var out = new PrintStream(output, true, UTF_8);
-        try (var session = new NodeSession.Factory(processor, new PluginConverters(processor, List::of))
+        try (var session = new NodeSession.Factory(processor, new PluginConverters(processor, List::of), Map::of)
                 .open(Hello.command(""), Set.of(), InputStream.nullInputStream(), out, out)) {
             session.print(session.execute(program), out, out, true);
         }
