@@ -149,7 +149,7 @@ export function FileHistory({ path, item }: Props): VNode {
                 )}
                 {read.length === LIMIT && (all || changes.length <= FIRST_ROWS) && (
                   <p class="quiet">
-                    For older changes, run <code>tree:history</code> in the shell.
+                    For older changes, run <code>quorate file history</code> on a node.
                   </p>
                 )}
               </>

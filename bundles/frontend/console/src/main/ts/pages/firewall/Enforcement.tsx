@@ -23,7 +23,7 @@ function detailOf({ state, host, guests, reason }: NodeStatus, vmid?: number): V
   if (state === 'not-enforced') {
     return (
       <>
-        Run <code>settings:set org.quorate.firewall enforce true</code> in the node's shell.
+        Run <code>quorate settings set org.quorate.firewall enforce true</code> on the node.
       </>
     );
   }

@@ -99,9 +99,8 @@ final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--features",
             paramLabel = "LIST",
-            description =
-                    "Features to run, separated by commas: core, default, or names from the shell command feature:list."
-                            + " Default: default, which is every feature that needs no other option.")
+            description = "Features to run, separated by commas: core, default, or names from 'quorate feature list'."
+                    + " Default: default, which is every feature that needs no other option.")
     private String features = "default";
 
     /** The values that the shell completes for {@code --engine}. */

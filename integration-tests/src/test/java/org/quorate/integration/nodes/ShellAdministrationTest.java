@@ -90,7 +90,7 @@ class ShellAdministrationTest {
                 TestPlugin.of("com.example.inactive", "1.0.0", Inactive.class).write(directory.resolve("inactive.jar"));
         succeeds("felix:install " + jar.toUri() + "; felix:start " + inactive.toUri());
         assertThat(fails("example:crash")).contains("failed in plugin " + PLUGIN, "out of order");
-        assertThat(fails("example:never")).contains("bundle:diag com.example.inactive");
+        assertThat(fails("example:never")).contains("quorate bundle diag com.example.inactive");
         assertThat(succeeds("bundle:diag"))
                 .contains(
                         "failed to activate: java.lang.IllegalStateException: no licence",

@@ -118,7 +118,8 @@ class TwoNodeHaTest {
         Files.delete(services.machine(2).resolve("a"));
         machines.start(2);
         awaitStatus(
-                2, "startup fencing: .*'fence:ack n1'.*ocf:a +request_start +n2 .*waiting for startup fencing of n1");
+                2,
+                "startup fencing: .*'quorate fence ack n1'.*ocf:a +request_start +n2 .*waiting for startup fencing of n1");
         assertThat(services.runsOn("a")).isEmpty();
 
         Files.delete(services.machine(1).resolve("b"));
@@ -128,7 +129,8 @@ class TwoNodeHaTest {
     }
 
     private void aSeparatedNodeWaitsForTheOperator() throws Exception {
-        var suspended = "HA is suspended: the services belong to the cluster of n1, n2.*ha:adopt.*ocf:a +ignored";
+        var suspended =
+                "HA is suspended: the services belong to the cluster of n1, n2.*quorate ha adopt.*ocf:a +ignored";
         machines.stop(2);
         Files.delete(services.machine(2).resolve("a"));
         Files.delete(machines.home(2).resolve("etc/corosync.conf"));

@@ -194,6 +194,6 @@ class WhichCopyWinsTest {
         assertThat(Program.ofDistribution()
                         .run("qm", "--home", machines.home(1).toString(), "start", "100")
                         .output())
-                .contains("merge conflict", "tree:acknowledge");
+                .contains("merge conflict", "quorate file acknowledge");
     }
 }

@@ -134,7 +134,7 @@ public final class BenchCommands {
             }
             if (waitedMillis > TimeUnit.SECONDS.toMillis(seconds)) {
                 throw new BenchException("the ring has " + status.members().size() + " members after " + seconds
-                        + " s, not " + members + "; see ring:status and the log");
+                        + " s, not " + members + "; see 'quorate ring status' and the log");
             }
             Thread.sleep(1);
         }
@@ -203,7 +203,8 @@ public final class BenchCommands {
 
     private static <T> T required(@Nullable T service, String what) throws BenchException {
         if (service == null) {
-            throw new BenchException("the " + what + " is not available on this node; check bundle:list and the log");
+            throw new BenchException(
+                    "the " + what + " is not available on this node; check 'quorate bundle list' and the log");
         }
         return service;
     }

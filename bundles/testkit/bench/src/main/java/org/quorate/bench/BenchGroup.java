@@ -98,7 +98,7 @@ final class BenchGroup implements GroupListener, AutoCloseable {
         if (!send(ByteBuffer.wrap(new byte[] {END_MARKER}), SEND_TIMEOUT)
                 || !over.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new BenchException("group " + group.name() + ": not all members finished within "
-                    + timeout.toSeconds() + " s; check ring:status");
+                    + timeout.toSeconds() + " s; check 'quorate ring status'");
         }
         checkNotExpelled();
     }

@@ -50,8 +50,8 @@ final class LatencyRun implements AutoCloseable {
         long sentNanos = System.nanoTime();
         if (!group.send(load, MESSAGE_TIMEOUT)
                 || !delivered.tryAcquire(MESSAGE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-            throw new BenchException(
-                    "a message was not delivered within " + MESSAGE_TIMEOUT.toSeconds() + " s; check ring:status");
+            throw new BenchException("a message was not delivered within " + MESSAGE_TIMEOUT.toSeconds()
+                    + " s; check 'quorate ring status'");
         }
         long nanos = deliveredNanos - sentNanos;
         if (pauseMicros > 0) {

@@ -97,7 +97,7 @@ final class TreeRun {
         try {
             change.get();
         } catch (ExecutionException e) {
-            throw new BenchException("a file operation failed: " + e.getCause() + "; see tree:status");
+            throw new BenchException("a file operation failed: " + e.getCause() + "; see 'quorate file status'");
         }
     }
 }

@@ -67,7 +67,7 @@ final class ImportProgram implements Callable<Integer> {
                         .append('.');
             }
             if (paths.contains("ha/fence.cfg")) {
-                text.append("\nInstall fence-agents on each node, and test the devices with 'fence:check'.");
+                text.append("\nInstall fence-agents on each node, and test the devices with 'quorate fence check'.");
             }
         });
         conversion

@@ -96,7 +96,7 @@ public final class WaitQuorateCommand implements Callable<Integer> {
             return Optional.of("the node is not quorate; see 'pvecm status'");
         }
         if (!lines.contains("tree=synced")) {
-            return Optional.of("the cluster file system is not synchronized; see 'tree:status' in the node's shell");
+            return Optional.of("the cluster file system is not synchronized; see 'quorate file status'");
         }
         if (!lines.contains("mount=none") && !lines.contains("mounted=yes")) {
             return Optional.of("the cluster file system is not mounted; see the node's log");

@@ -17,7 +17,7 @@ final class Consequences {
             case "dlm", "gfs_controld", "clvmd" -> "Quorate has no DLM, so GFS2 and clustered LVM cannot run on it";
             case "fencedevice" -> "no converted fence method uses this device, so it fences no node";
             case "vm" ->
-                "HA does not manage this libvirt guest; add it with 'ha:add' and the agent heartbeat:VirtualDomain";
+                "HA does not manage this libvirt guest; add it with 'quorate ha add' and the agent heartbeat:VirtualDomain";
             case "ip", "fs", "netfs", "clusterfs", "script" ->
                 "no converted service uses this resource, so HA does not manage it";
             case "action" -> "HA uses monitor.seconds and timeout.seconds of org.quorate.ha for all services";
@@ -39,7 +39,7 @@ final class Consequences {
             case "fence_daemon post_join_delay" ->
                 "a node that is absent at startup is fenced after start.delay.seconds of org.quorate.ha; set it in etc/quorate.json on each node";
             case "fence_daemon clean_start" ->
-                "startup fencing cannot be disabled; confirm an absent node with 'fence:ack'";
+                "startup fencing cannot be disabled; confirm an absent node with 'quorate fence ack'";
             case "service exclusive", "pvevm exclusive" ->
                 "other services may run on the same node; add a negative resource-affinity rule";
             case "service depend", "pvevm depend" -> "the service starts without waiting for the other one";

@@ -37,7 +37,7 @@ public record Conversion(
         if (!files.isEmpty() && cluster.quorum().contains("wait_for_all: 0")) {
             report.warn(
                     "with two_node, HA leaves a fenced node off even where cman rebooted it, to prevent a fence loop;"
-                            + " power it on with 'fence:on', or set wait_for_all: 1 in corosync.conf");
+                            + " power it on with 'quorate fence on', or set wait_for_all: 1 in corosync.conf");
         }
         files.putAll(Services.convert(root, membership.nodes(), report));
         report.omitUnread(root);

@@ -50,7 +50,7 @@ final class FenceMethods {
                             ? "this is a two-node cluster without fencing for "
                             : "there is no fence device for ")
                     + String.join(", ", unfenced)
-                    + ": after such a node fails, HA recovers its services only when you run 'fence:ack'"
+                    + ": after such a node fails, HA recovers its services only when you run 'quorate fence ack'"
                     + (twoNode
                             ? ". With two_node, both nodes also stay writable when the network splits. Add devices to ha/fence.cfg"
                             : ". Add devices to ha/fence.cfg"
@@ -107,7 +107,7 @@ final class FenceMethods {
                 return Optional.of("the <fencedevice> \"" + Element.quoted(use.peek("name")) + "\" does not exist");
             }
             if (definition.peek("agent").matches("fence_(ack_)?manual")) {
-                return Optional.of("manual fencing needs no device, only 'fence:ack'");
+                return Optional.of("manual fencing needs no device, only 'quorate fence ack'");
             }
         }
         return Optional.empty();

@@ -71,7 +71,8 @@ final class Services {
         boolean complete = collect(service, parts);
         if (parts.isEmpty()) {
             report.omit(
-                    service, "none of its resources can be converted, so HA does not manage it; add it with 'ha:add'");
+                    service,
+                    "none of its resources can be converted, so HA does not manage it; add it with 'quorate ha add'");
             return;
         }
         var policy = policy(service);
@@ -83,7 +84,7 @@ final class Services {
             report.warn(
                     service,
                     (complete ? "HA does not start resources in order" : "it is converted only in part")
-                            + ", so its resources have the state ignored; review them, then run 'ha:set ID state=started'");
+                            + ", so its resources have the state ignored; review them, then run 'quorate ha set ID state=started'");
         }
         for (var part : parts) {
             var id = parts.size() == 1 ? name : names.unique(name + "-" + (ids.size() + 1));
@@ -112,7 +113,7 @@ final class Services {
                         (definition.isEmpty()
                                         ? "its ref names no resource, or one that is already in use"
                                         : "only ip, fs and netfs resources with their required attributes are converted")
-                                + "; HA manages neither it nor the resources inside it until you add them with 'ha:add'");
+                                + "; HA manages neither it nor the resources inside it until you add them with 'quorate ha add'");
                 complete = false;
             } else {
                 child.visit();

@@ -104,7 +104,7 @@ final class DemoProgram {
         out.println("Addresses:     " + cluster.net());
         if (!mounts) {
             out.println(
-                    "The cluster file system is not mounted (this requires root, /dev/fuse and no --no-mount); use 'tree:ls' in the shell.");
+                    "The cluster file system is not mounted (this requires root, /dev/fuse and no --no-mount); use 'quorate file list'.");
         }
         Thread stopper = new Thread(this::stopAll, "stop-demo");
         Runtime.getRuntime().addShutdownHook(stopper);

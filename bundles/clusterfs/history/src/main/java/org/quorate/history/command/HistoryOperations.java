@@ -137,7 +137,7 @@ public final class HistoryOperations implements OperationProvider {
         if (at < 1) {
             throw OperationException.invalid(
                     "source",
-                    "must be PATH@VERSION, for example storage.cfg@41; tree:rollback VERSION restores the whole cluster file system");
+                    "must be PATH@VERSION, for example storage.cfg@41; 'quorate file rollback VERSION' restores the whole cluster file system");
         }
         return history.restore(new TreePath(text.substring(0, at)).text(), text.substring(at + 1), caller.getName());
     }

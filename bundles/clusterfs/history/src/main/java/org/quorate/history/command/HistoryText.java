@@ -38,7 +38,13 @@ final class HistoryText {
             }
             int more = change.entries().size() - MAX_ENTRIES;
             if (more > 0) {
-                table.row(Long.toString(change.version()), "", "", "", "", "and " + more + " more; see tree:diff");
+                table.row(
+                        Long.toString(change.version()),
+                        "",
+                        "",
+                        "",
+                        "",
+                        "and " + more + " more; see 'quorate file diff'");
             }
         }
         return table.toString();

@@ -57,7 +57,7 @@ final class Points {
 
     private String missing(String name) throws SQLException {
         if (name.matches(SNAPSHOT + "\\d{1,18}")) {
-            return "snapshot " + name + " does not exist; tree:snapshots lists the available snapshots";
+            return "snapshot " + name + " does not exist; 'quorate file snapshots' lists the available snapshots";
         }
         if (!name.matches("\\d{1,18}")) {
             return "version " + name + ": must be a number, " + TreeHistory.NOW + ", or the name of a snapshot";

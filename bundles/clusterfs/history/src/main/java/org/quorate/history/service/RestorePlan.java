@@ -57,7 +57,7 @@ final class RestorePlan {
         }
         if (!path.isEmpty() && reader.at(path, then).isEmpty()) {
             throw new HistoryException(path + ": did not exist in version " + version
-                    + "; use tree:history to see when it existed, or tree:rm to remove it");
+                    + "; use 'quorate file history' to see when it existed, or 'quorate file remove' to remove it");
         }
         var differences = reader.differences(path, now, then);
         var guests = new HashMap<Long, String>();

@@ -39,7 +39,7 @@ class HistoryTextTest {
     @Test
     void aStepThatChangedMuchIsCutForPeople() {
         var change = new TreeChange(41, SECONDS, 2, Optional.empty(), "", Collections.nCopies(25, changed("f")));
-        assertThat(render(List.of(change))).hasLineCount(12).contains("and 15 more; see tree:diff");
+        assertThat(render(List.of(change))).hasLineCount(12).contains("and 15 more; see 'quorate file diff'");
     }
 
     @Test

@@ -117,7 +117,8 @@ class RestoreTest {
     void whatWasNotThereIsToldInsteadOfRemoved() throws Exception {
         tree.put("a", "1").put("b", "1");
         assertThatThrownBy(() -> history.restore("b", "2", "admin"))
-                .hasMessageStartingWith("b: did not exist in version 2; use tree:history to see when it existed");
+                .hasMessageStartingWith(
+                        "b: did not exist in version 2; use 'quorate file history' to see when it existed");
         assertThat(tree.files()).containsEntry("b", "1");
     }
 

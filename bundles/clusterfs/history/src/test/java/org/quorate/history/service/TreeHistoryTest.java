@@ -161,7 +161,7 @@ class TreeHistoryTest {
                 .hasMessage("version 3 does not exist yet: the newest is 2");
         assertThatThrownBy(() -> history.diff("a", "-1", "now")).hasMessageContaining("must be a number, now, or");
         assertThatThrownBy(() -> history.diff("a", "lost1", "now"))
-                .hasMessage("snapshot lost1 does not exist; tree:snapshots lists the available snapshots");
+                .hasMessage("snapshot lost1 does not exist; 'quorate file snapshots' lists the available snapshots");
     }
 
     @ParameterizedTest

@@ -166,8 +166,9 @@ public final class TreeOperations implements OperationProvider {
                     ? failed(refused)
                     : new CommandFailedException("the cluster file system failed: " + e.getCause());
         } catch (TimeoutException _) {
-            throw new CommandFailedException("the cluster file system did not respond within " + TIMEOUT_SECONDS
-                    + " s; the change may or may not have been made, see tree:status and ring:status");
+            throw new CommandFailedException(
+                    "the cluster file system did not respond within " + TIMEOUT_SECONDS
+                            + " s; the change may or may not have been made, see 'quorate file status' and 'quorate ring status'");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("interrupted; the change may or may not have been made");

@@ -23,9 +23,11 @@ public record Conflict(String path, Reason reason, Content kept) {
         /** A write between planning and delivery of the replayed change was replaced by it. */
         OVERWRITTEN("written during the merge and overwritten by it"),
         /** The whole copy was replaced, because it did not belong to this cluster. */
-        FOREIGN_COPY("the node's files were not from this cluster and were replaced; see tree:snapshots on that node"),
+        FOREIGN_COPY(
+                "the node's files were not from this cluster and were replaced; see 'quorate file snapshots' on that node"),
         /** The replaced copy had changes that a majority had not stored. */
-        UNACKNOWLEDGED("the node had stored changes that the cluster does not have; see tree:snapshots on that node");
+        UNACKNOWLEDGED(
+                "the node had stored changes that the cluster does not have; see 'quorate file snapshots' on that node");
 
         private final String text;
 

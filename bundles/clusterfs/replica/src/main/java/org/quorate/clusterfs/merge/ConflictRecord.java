@@ -69,8 +69,8 @@ public final class ConflictRecord {
                 .append("# Changes that could not be merged. Node ")
                 .append(Integer.toUnsignedString(node))
                 .append(" was on the losing side; its files are in ")
-                .append(hasFiles ? "files/.\n" : "its tree:snapshots.\n")
-                .append("# Copy what you need into place, then run: tree:acknowledge ")
+                .append(hasFiles ? "files/.\n" : "its snapshots; see 'quorate file snapshots'.\n")
+                .append("# Copy what you need into place, then run: quorate file acknowledge ")
                 .append(merge.id())
                 .append('\n');
         var sorted = new ArrayList<>(merge.conflicts());

@@ -360,7 +360,7 @@ final class Divergence {
             merges.add(merge);
             effects.add(new ReplicaEffect.Report(
                     origin() == Origin.OUTSIDE
-                            ? "this node's copy does not belong to this cluster and is replaced without a merge; see tree:snapshots"
+                            ? "this node's copy does not belong to this cluster and is replaced without a merge; see 'quorate file snapshots'"
                             : "another copy replaces this node's, which has changes of its own;"
                                     + " they are merged or reported as soon as the cluster file system is writable"));
         }

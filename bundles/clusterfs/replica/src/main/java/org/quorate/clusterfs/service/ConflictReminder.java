@@ -34,7 +34,7 @@ final class ConflictReminder {
     private static String message(Unacknowledged merge) {
         int count = merge.conflicts().size();
         return "merge " + merge.id() + " has " + count + (count == 1 ? " conflict" : " conflicts")
-                + "; review with tree:conflicts, then run tree:acknowledge " + merge.id();
+                + "; review with 'quorate file conflicts', then run quorate file acknowledge " + merge.id();
     }
 
     /**

@@ -28,7 +28,7 @@ final class Errors {
         return switch (errno) {
             case EPERM -> "not allowed";
             case ENOENT -> "no such entry";
-            case EIO -> "this node cannot write its database; tree:status shows the cause";
+            case EIO -> "this node cannot write its database; 'quorate file status' shows the cause";
             case EACCES -> "operation not permitted on this path";
             case EBUSY -> "the group is being re-formed; try again";
             case EEXIST -> "the entry, or a guest with this id, exists";

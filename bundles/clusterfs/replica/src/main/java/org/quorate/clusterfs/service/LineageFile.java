@@ -52,7 +52,7 @@ final class LineageFile {
         } catch (IOException | MalformedException e) {
             report.accept(path + " cannot be read (" + e.getMessage() + ")" + setAside()
                     + "; changes that this node made without a majority will not be merged."
-                    + " If another copy replaces them, recover them with tree:snapshots");
+                    + " If another copy replaces them, recover them with 'quorate file snapshots'");
             return null;
         }
     }

@@ -255,7 +255,7 @@ class DurabilityTest {
         assertThat(change.acknowledged()).isFalse();
         assertThat(tree.find("only-on-1")).isNull();
         assertThat(group.node(1).snapshots).isEqualTo(1);
-        assertThat(conflicts(tree)).singleElement().asString().contains("had stored changes", "tree:snapshots");
+        assertThat(conflicts(tree)).singleElement().asString().contains("had stored changes", "quorate file snapshots");
     }
 
     @Test

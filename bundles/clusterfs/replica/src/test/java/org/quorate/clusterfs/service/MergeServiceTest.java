@@ -76,7 +76,7 @@ class MergeServiceTest {
         Files.writeString(store.state.resolve("tree-lineage"), "not a lineage");
         var reports = new ArrayList<String>();
         assertThat(new LineageFile(store.state, () -> true).load(reports::add)).isNull();
-        assertThat(reports).singleElement().asString().contains("wrong checksum", "tree:snapshots");
+        assertThat(reports).singleElement().asString().contains("wrong checksum", "quorate file snapshots");
         assertThat(store.state.resolve("tree-lineage.damaged")).hasContent("not a lineage");
     }
 

@@ -14,8 +14,8 @@ public final class Required {
      */
     public static <T> T service(@Nullable T service, String what) throws CommandFailedException {
         if (service == null) {
-            throw new CommandFailedException(
-                    "the " + what + " service is not available on this node; check bundle:list and the node's log");
+            throw new CommandFailedException("the " + what
+                    + " service is not available on this node; check 'quorate bundle list' and the node's log");
         }
         return service;
     }

@@ -26,8 +26,8 @@ final class AdministrationText {
         }
         return text
                 + (change.problems().isEmpty()
-                        ? "Run 'fence:commit' to test the devices and activate ha/fence.cfg.new.\n"
-                        : "Correct the problems, or run 'fence:discard'.\n");
+                        ? "Run 'quorate fence commit' to test the devices and activate ha/fence.cfg.new.\n"
+                        : "Correct the problems, or run 'quorate fence discard'.\n");
     }
 
     static String plan(FencePlan plan) {
@@ -71,11 +71,14 @@ final class AdministrationText {
         return "Fence actions in the last %d min: %d of %d\n"
                         .formatted(limit.window().toMinutes(), limit.recent().size(), limit.count())
                 + (limit.recent().isEmpty() ? "" : table)
-                + (limit.refusal().isEmpty() ? "" : "The limit is reached. Run 'fence:resume' to allow more.\n");
+                + (limit.refusal().isEmpty()
+                        ? ""
+                        : "The limit is reached. Run 'quorate fence resume' to allow more.\n");
     }
 
     static String resumed(FenceLimit limit) {
-        return limit(limit) + "HA retries a refused fence within 30 s; until then, 'ha:status' shows the old refusal.";
+        return limit(limit)
+                + "HA retries a refused fence within 30 s; until then, 'quorate ha status' shows the old refusal.";
     }
 
     private static void lines(StringBuilder text, String prefix, List<String> lines) {

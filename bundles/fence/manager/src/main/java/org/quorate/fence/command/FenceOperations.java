@@ -111,7 +111,7 @@ public final class FenceOperations extends FenceProvider implements OperationPro
             throws FenceRefusedException, InterruptedException {
         var remedy = action == FenceAction.ON
                 ? ""
-                : "\nCheck the node; if it is off, confirm that with 'fence:ack " + node + "'";
+                : "\nCheck the node; if it is off, confirm that with 'quorate fence ack " + node + "'";
         return switch (fencing().fence(new FenceRequest(node, action, caller.getName(), force))) {
             case FenceOutcome.Confirmed confirmed -> confirmed;
             case FenceOutcome.Unknown(var reason) ->

@@ -77,7 +77,7 @@ public final class Escalation {
             problems.clear();
             ended = action != FenceAction.REBOOT || fabric.test(level);
             if (ended && action == FenceAction.REBOOT) {
-                problems.add("the node stays isolated; restart it, then run 'fence:on'");
+                problems.add("the node stays isolated; restart it, then run 'quorate fence on'");
             }
         } else {
             problems.addAll(failures);

@@ -122,7 +122,7 @@ final class Attempt {
                     escalation.refused(
                             calls.stream().allMatch(Call::canSwitchOn)
                                     ? "the node stays off because of action=off in " + FenceFile.PATH
-                                            + "; power it on with 'fence:on'"
+                                            + "; power it on with 'quorate fence on'"
                                     : "the node has stopped; this level cannot power it on");
                 }
             } catch (FenceRefusedException e) {

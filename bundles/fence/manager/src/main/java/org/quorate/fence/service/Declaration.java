@@ -109,7 +109,7 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules, Tra
                 ? "its agent does not know one of the flags; quote a secret that contains spaces, or"
                 : "its agent has no parameter '" + key + "';";
         return new FenceAgentException(problem + " correct line " + step.deviceLine() + " or " + step.connectLine()
-                + " of " + step.file() + " ('fence:agent " + step.agent() + "' lists the parameters)");
+                + " of " + step.file() + " ('quorate fence agent " + step.agent() + "' lists the parameters)");
     }
 
     private String missing(Step step, Parameter parameter) {

@@ -213,9 +213,9 @@ final class DeviceEditor {
         throw refusal(
                 line,
                 agent.declarations().isEmpty()
-                        ? "agent " + agent.name() + " is not usable on this node; see 'fence:agent " + agent.name()
-                                + "'"
-                        : "its agent has no parameter '" + key + "' ('fence:agent " + agent.name()
+                        ? "agent " + agent.name() + " is not usable on this node; see 'quorate fence agent "
+                                + agent.name() + "'"
+                        : "its agent has no parameter '" + key + "' ('quorate fence agent " + agent.name()
                                 + "' lists the parameters)");
     }
 

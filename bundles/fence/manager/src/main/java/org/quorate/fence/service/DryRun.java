@@ -62,7 +62,8 @@ final class DryRun {
         if (ha.filter(status -> status.master().equals(node)).isPresent()) {
             notes.add(node + " is the HA master; if it fails, the next master fences it");
         } else if (by.isEmpty()) {
-            notes.add("there is no HA master; the node on which you run 'fence:off' or 'fence:reboot' fences");
+            notes.add(
+                    "there is no HA master; the node on which you run 'quorate fence off' or 'quorate fence reboot' fences");
         } else if (!by.equals(self)) {
             notes.add("the devices were tested from " + self + "; repeat this on " + by + " to test its access");
         }

@@ -43,8 +43,9 @@ record MiswiredDevices(ClusterTree tree, Predicate<String> member) {
     }
 
     static String problem(String node) {
-        return "it reported off while " + node + " was running; correct its address or plug and run 'fence:check "
-                + node + "', or verify that the node is off and run 'fence:ack " + node + "'";
+        return "it reported off while " + node
+                + " was running; correct its address or plug and run 'quorate fence check " + node
+                + "', or verify that the node is off and run 'quorate fence ack " + node + "'";
     }
 
     /** Records a device that has just reported a member as off, if that member is still running afterwards. */
@@ -78,7 +79,7 @@ record MiswiredDevices(ClusterTree tree, Predicate<String> member) {
     private static void logFailure(String node, Step step, TreeException e) {
         LOG.log(
                 Level.WARNING,
-                "fence: cannot update {0}: {1}; run ''fence:check {2}'' when the cluster is quorate",
+                "fence: cannot update {0}: {1}; run ''quorate fence check {2}'' when the cluster is quorate",
                 path(node, step),
                 e.getMessage(),
                 node);

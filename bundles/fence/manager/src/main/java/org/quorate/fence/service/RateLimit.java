@@ -85,7 +85,7 @@ final class RateLimit {
                     var refusal = refusal(recent);
                     if (!force && !refusal.isEmpty()) {
                         throw new FenceRefusedException(
-                                refusal + ". Find out why nodes keep failing, then run 'fence:resume'");
+                                refusal + ". Find out why nodes keep failing, then run 'quorate fence resume'");
                     }
                     recent.add(new Entry(node, now(), false));
                 });

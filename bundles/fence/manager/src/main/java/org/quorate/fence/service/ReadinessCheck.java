@@ -29,7 +29,7 @@ public final class ReadinessCheck implements HealthCheck {
         var refusal = fencing.limit().status().refusal();
         if (!refusal.isEmpty()) {
             findings.add(Finding.ofCluster(
-                    Severity.CRITICAL, refusal, "find out why nodes keep failing, then run fence:resume"));
+                    Severity.CRITICAL, refusal, "find out why nodes keep failing, then run 'quorate fence resume'"));
         }
         var failure = fencing.unfencingFailure();
         if (!failure.isEmpty()) {

@@ -189,7 +189,7 @@ final class Staging {
             }
         } catch (TreeException e) {
             throw new FenceRefusedException("the change was committed, but " + PATH + " could not be removed: "
-                    + e.getMessage() + "; run 'fence:discard'");
+                    + e.getMessage() + "; run 'quorate fence discard'");
         }
     }
 
@@ -242,14 +242,14 @@ final class Staging {
 
     private static FenceRefusedException failed(String path, TreeException e) {
         return new FenceRefusedException(e.whileChanging(path).getMessage()
-                + (e.mayHaveBeenApplied() ? "; " + path + " may have changed, so run 'fence:pending'" : ""));
+                + (e.mayHaveBeenApplied() ? "; " + path + " may have changed, so run 'quorate fence pending'" : ""));
     }
 
     private static void requireRevision(Files files, Optional<String> revision) throws FenceRefusedException {
         if (revision.isPresent() && !revision.get().equals(files.revision())) {
             throw new FenceRefusedException(
                     FenceFile.PATH + " or " + PATH
-                            + " was changed meanwhile, so nothing was done; review the change with 'fence:pending', then try again");
+                            + " was changed meanwhile, so nothing was done; review the change with 'quorate fence pending', then try again");
         }
     }
 

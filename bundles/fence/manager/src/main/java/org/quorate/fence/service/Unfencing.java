@@ -101,7 +101,7 @@ final class Unfencing {
             if (fenced.isPresent() && (fenced.get() == FenceEvidence.FABRIC || !before.equals(record))) {
                 throw new FenceRefusedException("it was fenced, and its old services may still be running; "
                         + (before.isEmpty() ? "if they are not," : "restart the machine, or stop them and")
-                        + " run 'fence:on " + self + "' on it");
+                        + " run 'quorate fence on " + self + "' on it");
             }
             if (before.equals(record)) {
                 return;

@@ -72,7 +72,7 @@ class FenceOperationsTest {
     @Test
     void anUnconfirmedFenceFails() {
         assertThatThrownBy(() -> direct.command("fence", "off", "-f", "n2"))
-                .hasMessageContainingAll("n2 is unknown: no reply", "fence:ack n2");
+                .hasMessageContainingAll("n2 is unknown: no reply", "quorate fence ack n2");
         assertThat(calls).containsExactly("fence[" + new FenceRequest("n2", FenceAction.OFF, "root@pam", true) + "]");
     }
 }

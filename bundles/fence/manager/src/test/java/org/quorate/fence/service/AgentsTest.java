@@ -100,7 +100,7 @@ class AgentsTest {
         assertThat(status(Map.of("C", "1"))).isEqualTo("cipher=1 is not supported" + remedy);
         assertThatThrownBy(() -> status(Map.of("auth", "md5")))
                 .hasMessage("device ipmi: its agent has no parameter 'auth'; correct line 1 or 2 of ha/fence.cfg"
-                        + " ('fence:agent fence_x' lists the parameters)" + remedy);
+                        + " ('quorate fence agent fence_x' lists the parameters)" + remedy);
 
         var program = new Knowing("program", new Parameter("suite", List.of("C"), ""));
         agents.add(program, Map.of(FenceAgent.NAME, "fence_x", "service.ranking", -100));

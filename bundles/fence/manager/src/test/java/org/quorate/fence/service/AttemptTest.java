@@ -256,7 +256,7 @@ class AttemptTest {
     void whoWasCutOffIsNotLetInByAReboot() throws Exception {
         var port = new Plug("port");
         var result = run(FenceAction.REBOOT, List.of(List.of(call(port, true))));
-        assertThat(result.text()).contains("fence:on");
+        assertThat(result.text()).contains("quorate fence on");
         assertThat(port.on).isFalse();
     }
 }

@@ -42,7 +42,7 @@ class MiswiredDevicesTest {
         check();
         node.members.remove("n2");
 
-        assertThat(check()).contains("reported off while n2 was running", "fence:ack n2");
+        assertThat(check()).contains("reported off while n2 was running", "quorate fence ack n2");
         assertThat(witnesses()).isEmpty();
         var result = run(FenceAction.REBOOT);
         assertThat(result.calls()).isEmpty();

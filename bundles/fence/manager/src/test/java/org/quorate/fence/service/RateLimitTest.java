@@ -28,7 +28,8 @@ class RateLimitTest {
         now = now.plusSeconds(300);
         fence("n2");
         assertThatThrownBy(() -> fence("n3"))
-                .hasMessageContainingAll("2 fence actions in 10 min", "until 2026-01-01T00:10:00Z", "fence:resume");
+                .hasMessageContainingAll(
+                        "2 fence actions in 10 min", "until 2026-01-01T00:10:00Z", "quorate fence resume");
         now = now.plusSeconds(300);
         fence("n3");
         assertThat(limit(2).status().recent()).hasSize(2);

@@ -115,7 +115,11 @@ class StagingTest {
     void anInvalidFileIsRefusedEvenIfForcedAndNoDeviceIsCalled() {
         assertRefused(NEXT + "devise x y\n", true, "ha/fence.cfg.new: line 4: 'devise' must be");
         assertRefused(
-                NEXT.replace("plug=3", "plog=3"), true, "'plog'", "line 1 or 3 of ha/fence.cfg.new", "fence:agent");
+                NEXT.replace("plug=3", "plog=3"),
+                true,
+                "'plog'",
+                "line 1 or 3 of ha/fence.cfg.new",
+                "quorate fence agent");
         assertRefused(NEXT.replace("n3", "n7"), true, "line 3: unknown node n7");
         assertRefused(NEXT.replace("pdu pdu", "pdu other"), true, "lines 1 and 2", "other is not installed");
         assertRefused(NEXT.replace("second", "***"), true, "masked value");

@@ -92,7 +92,7 @@ class UnfencingTest {
     void aNodeThatWasFencedBeforeTheUpgradeWaitsForTheOperator() throws Exception {
         record(FenceAction.OFF);
         var gate = start("first");
-        assertThat(settle(gate)).contains("'fence:on n1'");
+        assertThat(settle(gate)).contains("'quorate fence on n1'");
         record(FenceAction.ON);
         assertThat(settle(gate)).isEmpty();
     }

@@ -49,7 +49,7 @@ final class CertificateCheck extends X509ExtendedTrustManager {
             var digits = pin.strip().replace(":", "");
             if (!digits.matches("\\p{XDigit}{64}")) {
                 throw new RedfishException(FINGERPRINT + ": '" + pin + "' is not a SHA-256 fingerprint of 64"
-                        + " hexadecimal digits; remove the parameter, and 'fence:check' shows the fingerprint");
+                        + " hexadecimal digits; remove the parameter, and 'quorate fence check' shows the fingerprint");
             }
             pins.add(PAIRS.formatHex(HexFormat.of().parseHex(digits)));
         }

@@ -23,7 +23,7 @@ record BundleChanges(BundleContext context, Path deploy) {
     static Bundle find(BundleContext context, String text) throws CommandFailedException {
         var bundle = BundleNames.find(context, text);
         if (bundle.getBundleId() == 0) {
-            throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
+            throw new CommandFailedException("bundle 0 is the framework itself; 'quorate node stop' stops the node");
         }
         return bundle;
     }
@@ -38,7 +38,7 @@ record BundleChanges(BundleContext context, Path deploy) {
         var bundle = find(context, text);
         if (BundleSource.isBuiltIn(context, bundle)) {
             throw new CommandFailedException(bundle.getSymbolicName() + " is part of the distribution and cannot be"
-                    + " uninstalled; bundle:stop stops it, and plugin:remove undoes a replacement");
+                    + " uninstalled; 'quorate bundle stop' stops it, and 'quorate plugin remove' undoes a replacement");
         }
         Lockout.checkStop(session, context, bundle);
         return bundle;
@@ -49,7 +49,7 @@ record BundleChanges(BundleContext context, Path deploy) {
         var product = ProductPart.at(bundle.getLocation()).map(ProductPart::product);
         if (product.isPresent()) {
             throw new CommandFailedException(
-                    bundle.getSymbolicName() + " is part of a product; run plugin:remove " + product.get());
+                    bundle.getSymbolicName() + " is part of a product; run quorate plugin remove " + product.get());
         }
         perform("uninstall " + bundle.getSymbolicName(), bundle::uninstall);
         return "uninstalled " + bundle.getSymbolicName() + " on this node; " + permanently(bundle);
@@ -65,7 +65,8 @@ record BundleChanges(BundleContext context, Path deploy) {
         }
         return BundleSource.file(deploy, name)
                 .map(file -> "it comes back when the node restarts, unless you delete " + file)
-                .orElse("if plugin:install installed it, it comes back unless you run plugin:remove " + name);
+                .orElse("if 'quorate plugin install' installed it, it comes back unless you run quorate plugin remove "
+                        + name);
     }
 
     /** Runs the change on a thread of its own, so that Ctrl-C does not interrupt it, and so that what bundles print goes to the log. */
@@ -85,11 +86,12 @@ record BundleChanges(BundleContext context, Path deploy) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
             FailureLog.write(action, cause);
             throw new CommandFailedException("cannot " + action + ": "
-                    + String.valueOf(cause.getMessage()).lines().findFirst().orElse("") + "; see bundle:diag");
+                    + String.valueOf(cause.getMessage()).lines().findFirst().orElse("")
+                    + "; see 'quorate bundle diag'");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException(
-                    action + ": interrupted; the operation continues in the background, see bundle:list");
+                    action + ": interrupted; the operation continues in the background, see 'quorate bundle list'");
         }
     }
 }

@@ -66,7 +66,7 @@ public final class BundleDiagnosis {
         return ProgramResult.of(
                 CommandResult.OK,
                 found.isEmpty()
-                        ? "no problems in the installed bundles; plugin:list shows JAR files that were refused\n"
+                        ? "no problems in the installed bundles; 'quorate plugin list' shows JAR files that were refused\n"
                         : text,
                 found);
     }
@@ -119,7 +119,8 @@ public final class BundleDiagnosis {
             case Bundle.RESOLVED ->
                 passive
                         ? List.of()
-                        : List.of("is stopped, or its activator failed; try bundle:start " + bundle.getBundleId());
+                        : List.of("is stopped, or its activator failed; try quorate bundle start "
+                                + bundle.getBundleId());
             case Bundle.STARTING ->
                 headers.get(Constants.BUNDLE_ACTIVATIONPOLICY) != null
                         ? List.of()
@@ -130,7 +131,8 @@ public final class BundleDiagnosis {
     }
 
     private static String needsSettings(ComponentDescriptionDTO component) {
-        return " waits for the settings of " + String.join(", ", component.configurationPid) + "; see settings:show";
+        return " waits for the settings of " + String.join(", ", component.configurationPid)
+                + "; see 'quorate settings show'";
     }
 
     private static String waitsFor(ComponentDescriptionDTO component, UnsatisfiedReferenceDTO unsatisfied) {

@@ -27,7 +27,7 @@ public final class BundleNames implements Converter {
                 .toList();
         if (found.isEmpty()) {
             throw new CommandFailedException("no bundle has the id or symbolic name " + text
-                    + "; see bundle:list, and plugin:list for JAR files that were refused");
+                    + "; see 'quorate bundle list', and 'quorate plugin list' for JAR files that were refused");
         }
         if (found.size() > 1) {
             throw new CommandFailedException(found.size() + " bundles have the name " + text + "; use the id");

@@ -105,7 +105,7 @@ public final class FelixCommands {
     }
 
     /** Delegates, so that the checks of {@code bundle:update} apply. */
-    @Descriptor("Same as bundle:update")
+    @Descriptor("Same as 'quorate bundle update'")
     @Audited
     public Object update(
             CommandSession session, @Descriptor("id or symbolic name, and optionally a JAR file") String[] bundles)
@@ -130,7 +130,7 @@ public final class FelixCommands {
     @Audited
     public void resolve(@Descriptor("ids or symbolic names") String[] bundles) throws CommandFailedException {
         if (!wiring().resolveBundles(find(bundles, text -> BundleChanges.find(context, text)))) {
-            throw new CommandFailedException("not all bundles could be resolved; see bundle:diag");
+            throw new CommandFailedException("not all bundles could be resolved; see 'quorate bundle diag'");
         }
     }
 

@@ -43,7 +43,7 @@ public final class MachineCommands {
     @Descriptor("Joins this node to a cluster with a token; the node restarts, which closes this session")
     @Audited(arguments = 0) // the arguments contain the join token
     public ProgramResult add(
-            @Descriptor("HOST --fingerprint FP --token TOKEN, as printed by 'pvecm:token' on a member") String[] words)
+            @Descriptor("HOST --fingerprint FP --token TOKEN, as printed by 'pvecm token' on a member") String[] words)
             throws CommandFailedException, InterruptedException {
         return run("add", words);
     }

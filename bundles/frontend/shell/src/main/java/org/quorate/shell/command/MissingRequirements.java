@@ -24,8 +24,8 @@ record MissingRequirements(BundleContext context) {
                         .flatMap(requirement -> problem(bundle, requirement).stream())
                         .toList();
         return missing.isEmpty()
-                ? List.of("is not resolved, although each requirement has a provider; bundle:start "
-                        + bundle.getBundleId() + " resolves it or shows the conflict")
+                ? List.of("is not resolved, although each requirement has a provider; 'quorate bundle start "
+                        + bundle.getBundleId() + "' resolves it or shows the conflict")
                 : missing;
     }
 

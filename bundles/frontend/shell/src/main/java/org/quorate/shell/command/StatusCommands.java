@@ -53,7 +53,8 @@ public final class StatusCommands {
         int id = status().nodes().stream()
                 .filter(other -> other.name().equals(node))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailedException("node " + node + " does not exist; see status:kv"))
+                .orElseThrow(
+                        () -> new CommandFailedException("node " + node + " does not exist; see 'quorate status kv'"))
                 .nodeId();
         byte[] value = status().value(id, key)
                 .orElseThrow(() -> new CommandFailedException("node " + node + " has no value " + key));

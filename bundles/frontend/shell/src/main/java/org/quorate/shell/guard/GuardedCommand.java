@@ -175,7 +175,7 @@ public sealed class GuardedCommand extends CommandProxy permits GuardedCommands.
         try (var _ = PluginContext.enter(service.origin())) {
             if (getTarget() == null) {
                 throw new CommandFailedException(
-                        name() + " is not available, because its component failed; see bundle:diag "
+                        name() + " is not available, because its component failed; see quorate bundle diag "
                                 + service.origin().name());
             }
             Lockout.check(session, name(), arguments);

@@ -73,7 +73,7 @@ public final class Usage {
         var description = descriptor == null ? "" : descriptor.value();
         if (parameter.getType() == Bundle.class || parameter.getType() == Bundle[].class) {
             name = "bundle";
-            description = "id or symbolic name of an installed bundle; see bundle:list";
+            description = "id or symbolic name of an installed bundle; see 'quorate bundle list'";
         } else if (repeated) {
             name = name.replaceFirst("s$", "");
         }

@@ -88,7 +88,8 @@ final class Conversation {
     private void awaitServices() throws IOException {
         try {
             if (!NodeStart.await(START_TIMEOUT)) {
-                var warning = "warning: the node is still starting, so some commands are missing; see bundle:list\n";
+                var warning =
+                        "warning: the node is still starting, so some commands are missing; see 'quorate bundle list'\n";
                 channel.write(new Frame(FrameType.STDERR, warning.getBytes(StandardCharsets.UTF_8)));
             }
         } catch (InterruptedException _) {

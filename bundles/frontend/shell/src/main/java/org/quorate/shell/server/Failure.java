@@ -28,7 +28,7 @@ final class Failure {
                 OperationIndex.INSTALLED
                         .absence(unknown.getCommand())
                         .orElse("command not found: " + unknown.getCommand()
-                                + "; 'help' lists the commands, and feature:list the features that add more");
+                                + "; 'help' lists the commands, and 'quorate feature list' the features that add more");
             case InterruptedException _, InterruptedIOException _, CancellationException _ -> "interrupted";
             case RejectedExecutionException _ -> "the shell is stopping; try again in a moment";
             case SyntaxError _, EOFException _ -> "syntax error: " + message(failure);

@@ -135,7 +135,7 @@ class ShellServerTest {
         assertThat(run("nosuch"))
                 .isEqualTo(new Answer(
                         "",
-                        "command not found: nosuch; 'help' lists the commands, and feature:list the features that add more\n",
+                        "command not found: nosuch; 'help' lists the commands, and 'quorate feature list' the features that add more\n",
                         1));
         assertThat(run("greet").errors())
                 .startsWith("wrong arguments for greet")

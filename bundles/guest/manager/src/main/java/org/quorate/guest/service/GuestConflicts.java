@@ -24,7 +24,7 @@ public record GuestConflicts(ClusterTree tree) {
             if (poll == MAX_POLLS) {
                 throw guest.error(
                         Kind.CONFLICT,
-                        "the cluster file system is merging changes; try again when tree:status shows 'synced'");
+                        "the cluster file system is merging changes; try again when 'quorate file status' shows 'synced'");
             }
             Thread.sleep(POLL);
         }
@@ -49,8 +49,8 @@ public record GuestConflicts(ClusterTree tree) {
             if (listed.matcher(new String(files.bytes(RECORDS + "/" + merge + "/report"), UTF_8))
                     .find()) {
                 return Optional.of(
-                        "its configuration is in a merge conflict; review it with tree:conflicts, make sure that the guest runs on no"
-                                + " other node, and run tree:acknowledge " + merge);
+                        "its configuration is in a merge conflict; review it with 'quorate file conflicts', make sure that the guest runs on no"
+                                + " other node, and run quorate file acknowledge " + merge);
             }
         }
         return Optional.empty();

@@ -77,7 +77,7 @@ class PowerTest {
             };
             return "merging the changes of this node";
         };
-        assertThat(node.power(100, "start")).contains("merge conflict", "tree:acknowledge 7-ab");
+        assertThat(node.power(100, "start")).contains("merge conflict", "quorate file acknowledge 7-ab");
         assertThat(node.runtime.guests).isEmpty();
         node.tree.texts().put(report, "/nodes/n2/qemu-server/1000.conf\tchanged on both sides\n");
         assertThat(node.power(100, "start")).isEqualTo("OK");
@@ -90,8 +90,8 @@ class PowerTest {
         var runtime = new ContainerRuntime(new NodeIdentity(1, "n1"), node.tree, control, node.volumes);
 
         assertThat(runtime.move("101", "n2", false, Duration.ZERO).orElseThrow())
-                .contains("tree:acknowledge 7-ab");
-        assertThat(runtime.recoveryObstacle("101", "n2").orElseThrow()).contains("tree:acknowledge 7-ab");
+                .contains("quorate file acknowledge 7-ab");
+        assertThat(runtime.recoveryObstacle("101", "n2").orElseThrow()).contains("quorate file acknowledge 7-ab");
     }
 
     @Test

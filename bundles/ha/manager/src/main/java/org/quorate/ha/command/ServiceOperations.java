@@ -211,7 +211,7 @@ public final class ServiceOperations extends HaProvider implements OperationProv
     static ProgramResult note(Removal result, boolean keepRunning) {
         var note = result.service + " was removed from HA and "
                 + (result.stops
-                        ? "is stopped if it runs; 'ha:remove --keep-running' avoids that\n"
+                        ? "is stopped if it runs; 'quorate ha remove --keep-running' avoids that\n"
                         : "stays in its current state\n");
         return keepRunning ? done() : new ProgramResult(ProgramResult.OK, "", note, Optional.empty());
     }

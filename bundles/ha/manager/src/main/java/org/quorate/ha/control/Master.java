@@ -341,8 +341,8 @@ final class Master {
             return "HA on " + name
                     + " is stalled, so the service's state is unknown; check the disk and the network of " + name
                     + (fences.hasDevice(name)
-                            ? ", or run 'fence:reboot -f " + name + "'"
-                            : ", or power it off and run 'fence:ack " + name + "'");
+                            ? ", or run 'quorate fence reboot -f " + name + "'"
+                            : ", or power it off and run 'quorate fence ack " + name + "'");
         }
         return heartbeats.isStarting(name)
                 ? name + " has joined and is still starting"

@@ -63,7 +63,7 @@ final class Ownership {
     private static String explain(Owner owner) {
         return "HA is suspended: the services belong to the cluster of " + String.join(", ", owner.nodes())
                 + ", from which this node was separated, and may be running there. Nothing is started, stopped or monitored here."
-                + " Use 'ha:remove' for each service that stays with that cluster, then run 'ha:adopt' to take over the rest";
+                + " Use 'quorate ha remove' for each service that stays with that cluster, then run 'quorate ha adopt' to take over the rest";
     }
 
     private void report(String next) {

@@ -93,7 +93,7 @@ record StartGate(
         return "startup fencing: no service is started, because " + String.join(", ", nodes)
                 + " may be running services in another partition. Restore the connection or wait for fencing."
                 + " If you have verified that a node is off, run "
-                + nodes.stream().map(node -> "'fence:ack " + node + "'").collect(Collectors.joining(", "))
+                + nodes.stream().map(node -> "'quorate fence ack " + node + "'").collect(Collectors.joining(", "))
                 + details;
     }
 

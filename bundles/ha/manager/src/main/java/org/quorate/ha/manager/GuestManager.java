@@ -162,7 +162,8 @@ final class GuestManager {
         if (name.equals(here) && site.standing() == Standing.FROZEN) {
             return at.to(ServiceState.FREEZE, name)
                     .because("it waits for " + name
-                            + " (shutdown_policy=freeze); to recover it elsewhere, run 'fence:ack " + name + "'");
+                            + " (shutdown_policy=freeze); to recover it elsewhere, run 'quorate fence ack " + name
+                            + "'");
         }
         if (node.presence() != Presence.MISSING) {
             return at.to(ServiceState.FREEZE, name).because("");
@@ -172,7 +173,8 @@ final class GuestManager {
                         world.hasClaim(name, service)
                                 ? node.problem()
                                 : "the watchdog of " + name + " does not cover this guest, so a fence device is needed;"
-                                        + " if you have verified that the node is off, run 'fence:ack " + name + "'");
+                                        + " if you have verified that the node is off, run 'quorate fence ack " + name
+                                        + "'");
     }
 
     private Assignment recover(Assignment at) {

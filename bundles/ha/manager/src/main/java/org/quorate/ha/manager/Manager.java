@@ -118,7 +118,7 @@ public final class Manager {
                     && world.report(node, service).orElse(null) instanceof Report.NotStopped(var reason, int attempts)
                     && attempts >= Report.NotStopped.MAX_ATTEMPTS) {
                 var problem = node + " cannot stop it: " + reason + "; it may still be running there."
-                        + " Repair the cause, or fence the node with 'fence:reboot -f " + node + "'";
+                        + " Repair the cause, or fence the node with 'quorate fence reboot -f " + node + "'";
                 return Optional.of(Assignment.NEW.to(ServiceState.ERROR, node).because(problem));
             }
         }

@@ -212,7 +212,7 @@ final class Placement {
                         .filter(shared -> sets.setOf(service).size() == 1 && !shared.equals(node))
                         .filter(allowed(service, "", Set.of())::contains)
                         .map(shared -> "the rule '" + firstRule(service) + "' keeps it on " + shared
-                                + ", and contradicts another rule; see 'ha:status'"));
+                                + ", and contradicts another rule; see 'quorate ha status'"));
     }
 
     private String separation(String service, String rival, String node) {
@@ -230,7 +230,7 @@ final class Placement {
                 .filter(_ -> !best.isEmpty() && !best.contains(node))
                 .map(member -> through(service, Set.of(member))
                         + ranking(service).orElseThrow().description() + " prefers " + best.getFirst()
-                        + "; to override it, run 'ha:set " + member + " failback=0'");
+                        + "; to override it, run 'quorate ha set " + member + " failback=0'");
     }
 
     /** Explains why a rule about other services applies to this one; empty if the rule names it. */

@@ -56,7 +56,7 @@ public final class Relocations {
                     + world.node(node).watchdogProblem();
         }
         if (resource.requested() != RequestedState.STARTED) {
-            return "its requested state is " + word(resource.requested()) + "; run 'ha:set " + service
+            return "its requested state is " + word(resource.requested()) + "; run 'quorate ha set " + service
                     + " state=started' first";
         }
         if (!world.node(node).isOnline()) {
@@ -66,7 +66,7 @@ public final class Relocations {
             return node + " is shutting down or has no valid HA configuration";
         }
         if (world.maintenance(next).contains(node)) {
-            return node + " is in maintenance; run 'ha:maintenance disable " + node + "' first";
+            return node + " is in maintenance; run 'quorate ha maintenance disable " + node + "' first";
         }
         var assignment = next.of(service);
         return objection.orElse("its state is " + word(assignment.state())

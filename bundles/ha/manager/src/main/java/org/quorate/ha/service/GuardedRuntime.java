@@ -113,8 +113,8 @@ final class GuardedRuntime {
         resource.options().keySet().stream()
                 .filter(key -> !declared.acceptsOtherOptions() && !names.contains(key))
                 .sorted()
-                .forEach(key -> problems.add(
-                        new Problem(key, "unknown option '" + key + "'; remove it ('ha:types' lists the options)")));
+                .forEach(key -> problems.add(new Problem(
+                        key, "unknown option '" + key + "'; remove it ('quorate ha types' lists the options)")));
         declared.options().stream()
                 .filter(option -> option.required() && !resource.options().containsKey(option.name()))
                 .forEach(option -> problems.add(new Problem(

@@ -39,7 +39,9 @@ class StalledNodeTest {
         var service = cluster.node(3).status("test:1");
         assertThat(service.state()).isEqualTo(ServiceState.FENCE);
         assertThat(service.problem())
-                .contains("HA on n1 is stalled", fencing == Fencing.DEVICES ? "fence:reboot -f n1" : "fence:ack n1");
+                .contains(
+                        "HA on n1 is stalled",
+                        fencing == Fencing.DEVICES ? "quorate fence reboot -f n1" : "quorate fence ack n1");
 
         cluster.run(fencing == Fencing.DEVICES ? 60 : 310);
         assertThat(cluster.hosts("test:1")).hasSize(1);

@@ -18,7 +18,7 @@ class StartupFencingTest {
         cluster.add("test:new");
         cluster.run(60);
         assertThat(cluster.hosts("test:new")).isEmpty();
-        assertThat(cluster.node(1).controller.status().problem()).contains("fence:ack n4");
+        assertThat(cluster.node(1).controller.status().problem()).contains("quorate fence ack n4");
 
         cluster.proofs.put("n4", new Ports.Proof("n1", cluster.files.version));
         cluster.run(30);

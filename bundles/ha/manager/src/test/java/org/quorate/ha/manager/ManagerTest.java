@@ -195,7 +195,7 @@ class ManagerTest {
         assertIs(ServiceState.REQUEST_START, "n2", "", Set.of(), "n2 cannot stop it and will retry: it hangs");
         says("n2", new Report.NotStopped("it hangs", Report.NotStopped.MAX_ATTEMPTS));
         assertThat(next().state()).isEqualTo(ServiceState.ERROR);
-        assertThat(next().problem()).startsWith("n2 cannot stop it: it hangs").contains("fence:reboot -f n2");
+        assertThat(next().problem()).startsWith("n2 cannot stop it: it hangs").contains("quorate fence reboot -f n2");
         want(RequestedState.DISABLED);
         assertThat(next().state()).isEqualTo(ServiceState.ERROR);
         says("n2", STOPPED);

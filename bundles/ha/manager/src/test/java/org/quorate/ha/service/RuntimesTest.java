@@ -249,7 +249,8 @@ class RuntimesTest {
         for (int poll = 0; poll < 3; poll++) {
             options.poll("vm: 1\n\timage a\n\tcorse 2\n");
         }
-        var problem = "ha/resources.cfg: line 3: unknown option 'corse'; remove it ('ha:types' lists the options)";
+        var problem =
+                "ha/resources.cfg: line 3: unknown option 'corse'; remove it ('quorate ha types' lists the options)";
         assertThat(log).containsExactly("vm:1: " + problem);
         var running = new HaService("vm:1", ServiceState.STARTED, "n1", RequestedState.STARTED, "");
         var status = new HaStatus("n1", List.of(), List.of(running), "");

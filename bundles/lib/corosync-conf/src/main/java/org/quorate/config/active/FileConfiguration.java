@@ -114,7 +114,7 @@ public final class FileConfiguration {
                 LOG.log(
                         INFO,
                         "the host name resolves to no address of this machine other than loopback, so the management address"
-                                + " is that of the first link, {0}; to change that, correct /etc/hosts and run config:reload",
+                                + " is that of the first link, {0}; to change that, correct /etc/hosts and run ''quorate config reload''",
                         link.getHostAddress());
             } else {
                 LOG.log(
@@ -230,8 +230,8 @@ public final class FileConfiguration {
         @Override
         public synchronized void beginTrial(String text, String name) throws ConfigurationException {
             if (beforeTrial != null || !waiting.isEmpty()) {
-                throw new ConfigurationException(List.of(
-                        new Problem(name, 0, "", "", "an earlier change is not complete", "see config:status")));
+                throw new ConfigurationException(List.of(new Problem(
+                        name, 0, "", "", "an earlier change is not complete", "see 'quorate config status'")));
             }
             var document = CorosyncConf.parse(text, name)
                     .with(

@@ -46,7 +46,7 @@ final class KeyChanges {
             "system.",
             "change it in corosync.conf, and restart the node",
             "logging.",
-            "change it in corosync.conf, or set log levels with 'log:level' in the node's shell",
+            "change it in corosync.conf, or set log levels with 'quorate log level'",
             "nodelist.",
             "add and remove nodes with pvecm; set votes with 'corosync-quorumtool -v VOTES -n NODEID'",
             CONFIGURED_IDS,

@@ -114,7 +114,8 @@ public final class KeyMap {
         if (service == null) {
             throw new KeyRefusedException(
                     KeyRefusedException.UNAVAILABLE,
-                    "the " + name + " service is not available on this node; check bundle:list and the node's log");
+                    "the " + name
+                            + " service is not available on this node; check 'quorate bundle list' and the node's log");
         }
         return service;
     }

@@ -55,7 +55,7 @@ final class Assembly extends GroupClient {
             }
             return round;
         } catch (IOException | TimeoutException _) {
-            throw new CheckException("the ring is not delivering messages; see ring:status");
+            throw new CheckException("the ring is not delivering messages; see 'quorate ring status'");
         }
     }
 
@@ -63,7 +63,8 @@ final class Assembly extends GroupClient {
         try {
             group().send(TO_SAY, MessageCodec.encode(message));
         } catch (GroupException e) {
-            throw new CheckException("the ring is not accepting messages (" + e.getMessage() + "); see ring:status");
+            throw new CheckException(
+                    "the ring is not accepting messages (" + e.getMessage() + "); see 'quorate ring status'");
         }
     }
 

@@ -117,7 +117,7 @@ public final class ClusterCheck implements NetworkCheck {
                                             .toList())));
             if (!present.contains(node.nodeId())) {
                 throw new CheckException("node " + name
-                        + " is not currently a member, or does not run the network check; see its feature:list, or run 'quorate"
+                        + " is not currently a member, or does not run the network check; see 'quorate feature list' on it, or run 'quorate"
                         + " netcheck' on both machines");
             }
             taking.add(node.nodeId());
@@ -131,7 +131,7 @@ public final class ClusterCheck implements NetworkCheck {
         taking.add(members.localNodeId());
         if (taking.size() < 2) {
             throw new CheckException(
-                    "this node is the only member that runs the network check: a check needs a second node; see pvecm:nodes and feature:list");
+                    "this node is the only member that runs the network check: a check needs a second node; see 'pvecm nodes' and 'quorate feature list'");
         }
         return taking;
     }
@@ -186,7 +186,7 @@ public final class ClusterCheck implements NetworkCheck {
                 Defect.SILENT,
                 failed,
                 node.name() + " did not take part: " + (why.isEmpty() ? "it reported no results" : why),
-                "see its log and its feature:list, and repeat the check; 'quorate netcheck' works without a cluster");
+                "see its log and 'quorate feature list' on it, and repeat the check; 'quorate netcheck' works without a cluster");
     }
 
     private static String text(int nodeId) {

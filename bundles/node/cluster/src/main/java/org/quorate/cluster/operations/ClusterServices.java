@@ -74,6 +74,6 @@ record ClusterServices(Demands demands) {
     }
 
     private static String stopped(String name) {
-        return "the " + name + " service is not available on this node; check bundle:list and the node's log";
+        return "the " + name + " service is not available on this node; check 'quorate bundle list' and the node's log";
     }
 }

@@ -91,7 +91,7 @@ public final class DepartureOperations implements OperationProvider {
         return active.isEmpty()
                 ? List.of()
                 : List.of("this node runs HA services (" + String.join(", ", active) + "); move them with"
-                        + " 'ha:maintenance enable " + node + "' in the shell, or stop them");
+                        + " 'quorate ha maintenance enable " + node + "', or stop them");
     }
 
     private static boolean isActive(ServiceState state) {

@@ -83,7 +83,8 @@ public final class SettingsCommands {
 
     /** In the order of the bundle's description. */
     @Descriptor("Shows the values, defaults and descriptions of a PID's settings")
-    public ProgramResult show(@Descriptor("see settings:list") String pid) throws CommandFailedException, IOException {
+    public ProgramResult show(@Descriptor("see 'quorate settings list'") String pid)
+            throws CommandFailedException, IOException {
         var keys = described(pid).keys();
         var settings = plugins.has(pid) ? ofPlugin(pid, keys) : ofNode(pid, keys);
         return ProgramResult.of(
@@ -146,8 +147,8 @@ public final class SettingsCommands {
     @Descriptor("Changes a setting on this node, now and in etc/quorate.json")
     @Audited(arguments = 2)
     public String set(
-            @Descriptor("see settings:list") String pid,
-            @Descriptor("see settings:show") String key,
+            @Descriptor("see 'quorate settings list'") String pid,
+            @Descriptor("see 'quorate settings show'") String key,
             @Descriptor("separate the elements of a list with commas") String value)
             throws CommandFailedException, IOException {
         var type = type(pid, key);
@@ -163,8 +164,8 @@ public final class SettingsCommands {
     @Audited
     public String set(
             CommandSession session,
-            @Descriptor("see settings:list") String pid,
-            @Descriptor("see settings:show") String key)
+            @Descriptor("see 'quorate settings list'") String pid,
+            @Descriptor("see 'quorate settings show'") String key)
             throws CommandFailedException, IOException {
         type(pid, key);
         var value =
@@ -179,7 +180,9 @@ public final class SettingsCommands {
     /** Restarts the component that uses the setting. */
     @Descriptor("Restores the default of a setting on this node")
     @Audited
-    public String unset(@Descriptor("see settings:list") String pid, @Descriptor("see settings:show") String key)
+    public String unset(
+            @Descriptor("see 'quorate settings list'") String pid,
+            @Descriptor("see 'quorate settings show'") String key)
             throws CommandFailedException, IOException {
         try {
             return change(pid, type(pid, key), null);
@@ -223,8 +226,8 @@ public final class SettingsCommands {
         var parts = String.valueOf(pid).split("~", 2);
         var described = types.all().get(parts[0]);
         if (described == null || !described.factory() && parts.length > 1) {
-            throw new CommandFailedException(
-                    types.absence(parts[0]).orElse("no bundle describes the PID " + pid + "; see settings:list"));
+            throw new CommandFailedException(types.absence(parts[0])
+                    .orElse("no bundle describes the PID " + pid + "; see 'quorate settings list'"));
         }
         if (described.factory() && (parts.length == 1 || !parts[1].matches("[A-Za-z0-9._-]+"))) {
             throw new CommandFailedException(parts[0] + " is a factory; use " + parts[0]

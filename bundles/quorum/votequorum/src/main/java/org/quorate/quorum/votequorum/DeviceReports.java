@@ -58,12 +58,14 @@ public final class DeviceReports {
     private static Optional<Report> missing(String model, boolean voting) {
         return model.equals("net") || voting
                 ? Optional.empty()
-                : Optional.of(new Report(
-                        model.equals("disk") ? "quorum disk" : "quorum device",
-                        "",
-                        Optional.empty(),
-                        "no bundle on this node reports on model " + model,
-                        Optional.empty(),
-                        List.of("check quorum.device with config:warnings, and its bundle with bundle:list")));
+                : Optional.of(
+                        new Report(
+                                model.equals("disk") ? "quorum disk" : "quorum device",
+                                "",
+                                Optional.empty(),
+                                "no bundle on this node reports on model " + model,
+                                Optional.empty(),
+                                List.of(
+                                        "check quorum.device with 'quorate config warnings', and its bundle with 'quorate bundle list'")));
     }
 }

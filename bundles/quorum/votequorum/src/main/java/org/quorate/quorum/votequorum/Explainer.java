@@ -95,7 +95,10 @@ public final class Explainer implements QuorumExplainer {
                         .map(other -> withDuplicate(explanation, other))
                         .orElse(explanation))
                 .orElseGet(() -> Reasoning.uncounted(
-                        false, "no votes are counted yet; see bundle:list and the log", nodes, Optional.empty()));
+                        false,
+                        "no votes are counted yet; see 'quorate bundle list' and the log",
+                        nodes,
+                        Optional.empty()));
     }
 
     private QuorumExplanation explain(Known known, ClusterMembers members, Set<Integer> without) {
@@ -111,7 +114,7 @@ public final class Explainer implements QuorumExplainer {
         if (counted.nodes().isEmpty()) {
             return Reasoning.uncounted(
                     false,
-                    "this node is not in a ring; if the ring was stopped, run 'systemctl restart corosync' or ring:start; otherwise see ring:status and the log",
+                    "this node is not in a ring; if the ring was stopped, run 'systemctl restart corosync' or 'quorate ring start'; otherwise see 'quorate ring status' and the log",
                     nodes,
                     Optional.of(known));
         }

@@ -29,7 +29,7 @@ final class QuorumInputs {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return "plugin " + origin + " withholds them and gives no reason; see plugin:list";
+        return "plugin " + origin + " withholds them and gives no reason; see 'quorate plugin list'";
     }
 
     /** Returns the report of a device; empty if a plugin fails to give one. */

@@ -50,7 +50,7 @@ import org.quorate.tree.TreeWatch;
 @OnDemand(Subsystem.FIREWALL)
 public final class FirewallService implements Firewall {
     static final String PID = "org.quorate.firewall";
-    static final String ENFORCE = "run 'settings:set " + PID + " enforce true' in the node's shell";
+    static final String ENFORCE = "run 'quorate settings set " + PID + " enforce true' on the node";
 
     /** For what causes no event: deleted tables, and the addresses of the machine. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);

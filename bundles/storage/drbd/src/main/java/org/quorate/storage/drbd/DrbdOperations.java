@@ -122,7 +122,7 @@ public final class DrbdOperations implements OperationProvider {
         }
         return ProgramResult.of(
                 ProgramResult.OK,
-                "The split brain is resolved; drbd:status shows the resynchronization.\nTask: " + upid + "\n",
+                "The split brain is resolved; 'quorate drbd status' shows the resynchronization.\nTask: " + upid + "\n",
                 upid);
     }
 

@@ -78,7 +78,8 @@ final class LocalDrbd {
             throw new IOException("'" + resource + "' is not a resource name");
         }
         if (!reserved.add(resource)) {
-            throw new IOException("another drbd:resolve is working on " + resource + "; wait until it has finished");
+            throw new IOException(
+                    "another 'quorate drbd resolve' is working on " + resource + "; wait until it has finished");
         }
         return new LocalSession(resource);
     }

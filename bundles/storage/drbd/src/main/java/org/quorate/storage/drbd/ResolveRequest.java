@@ -30,7 +30,7 @@ public record ResolveRequest(
         var errors = status.errors().stream().map(error -> "\n" + error).collect(Collectors.joining());
         if (nodes.isEmpty()) {
             throw new RefusedException(
-                    "no online node has the DRBD resource " + resource + "; see drbd:status" + errors);
+                    "no online node has the DRBD resource " + resource + "; see 'quorate drbd status'" + errors);
         }
         var found = "DRBD resource " + resource + " is on " + String.join(" and ", nodes);
         if (nodes.size() > 2) {

@@ -57,7 +57,9 @@ class LocalDrbdTest {
         drbd.open("r0").close();
         try (var session = drbd.open("r0")) {
             assertThat(session.inspect()).isEqualTo(SPLIT.idle());
-            assertThatIOException().isThrownBy(() -> drbd.open("r0")).withMessageContaining("another drbd:resolve");
+            assertThatIOException()
+                    .isThrownBy(() -> drbd.open("r0"))
+                    .withMessageContaining("another 'quorate drbd resolve'");
         }
     }
 

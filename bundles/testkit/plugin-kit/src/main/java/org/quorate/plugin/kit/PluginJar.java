@@ -35,7 +35,7 @@ final class PluginJar {
         }
         if (source.toString().endsWith(".zip")) {
             throw new IllegalArgumentException(
-                    source + " is not a bundle; to test a product, run plugin:install on a node");
+                    source + " is not a bundle; to test a product, run 'quorate plugin install' on a node");
         }
         var content = Files.isDirectory(source) ? pack(source) : Files.readAllBytes(source);
         try (var jar = new JarInputStream(new ByteArrayInputStream(content), false)) {

@@ -26,7 +26,7 @@ public final class SbdDisk implements Closeable {
         try {
             var header = SbdHeader.read(device)
                     .orElseThrow(() -> new IOException(
-                            path + " is not an SBD device; check the path, or format it with 'sbd:create'"));
+                            path + " is not an SBD device; check the path, or format it with 'quorate sbd create'"));
             if (device.sectors() < slotSector(header.slots())) {
                 throw new IOException("the %d slots of %s extend beyond its end; use a device of at least 4 MiB"
                         .formatted(header.slots(), path));
@@ -80,7 +80,7 @@ public final class SbdDisk implements Closeable {
         if (found.size() > 1) {
             var numbers =
                     found.stream().map(slot -> String.valueOf(slot.index())).collect(Collectors.joining(" and "));
-            throw new IOException("%s has the slots %s on %s; free the unused one with 'sbd:release SLOT'"
+            throw new IOException("%s has the slots %s on %s; free the unused one with 'quorate sbd release SLOT'"
                     .formatted(node, numbers, name()));
         }
         return found.stream().findFirst();
@@ -89,8 +89,8 @@ public final class SbdDisk implements Closeable {
     /** Finds a node's slot, and fails if it has none. */
     public SbdSlot require(String node) throws IOException {
         return find(node)
-                .orElseThrow(
-                        () -> new IOException("%s has no slot on %s; check the name, and run 'sbd:status' on that node"
+                .orElseThrow(() -> new IOException(
+                        "%s has no slot on %s; check the name, and run 'quorate sbd status' on that node"
                                 .formatted(node, name())));
     }
 
@@ -107,7 +107,7 @@ public final class SbdDisk implements Closeable {
                 .filter(slot -> !slot.used())
                 .findFirst()
                 .orElseThrow(() -> new IOException(
-                        name() + " has no free slot; free that of a removed node with 'sbd:release SLOT'"));
+                        name() + " has no free slot; free that of a removed node with 'quorate sbd release SLOT'"));
         if (free.message().command() != SbdMessage.Command.CLEAR) send(free, SbdMessage.NONE);
         device.write(
                 slotSector(free.index()),

@@ -33,7 +33,7 @@ class SbdDiskTest {
     @Test
     void refusesNamesThatWouldShareASlotAndSlotsBeyondTheEnd(@TempDir Path directory) throws IOException {
         var path = Files.write(directory.resolve("disk"), new byte[1 << 20]);
-        assertThatThrownBy(() -> SbdDisk.open(BlockDevice::open, path)).hasMessageContaining("sbd:create");
+        assertThatThrownBy(() -> SbdDisk.open(BlockDevice::open, path)).hasMessageContaining("quorate sbd create");
         try (var device = BlockDevice.open(path)) {
             SbdHeader.create(512).format(device);
         }

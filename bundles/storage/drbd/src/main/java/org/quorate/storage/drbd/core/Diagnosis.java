@@ -46,7 +46,7 @@ public record Diagnosis(State state, String problem, String remedy) {
             return new Diagnosis(
                     State.SPLIT_BRAIN,
                     subject + " has a split brain: the copies on " + all + " have diverged",
-                    "decide whose data to keep, and run 'drbd:resolve " + resource
+                    "decide whose data to keep, and run 'quorate drbd resolve " + resource
                             + " --keep NODE' in 'quorate shell'");
         }
         if (relation == Relation.UNRELATED) {

@@ -115,8 +115,8 @@ public record Plan(
         } else if (steps.get(completed).action() != Action.DISCARD) {
             lines.add("No data was discarded.");
         }
-        lines.add("Remove the cause. While drbd:status shows a split brain, run 'drbd:resolve " + resource + " --keep "
-                + survivor + "' again.");
+        lines.add("Remove the cause. While 'quorate drbd status' shows a split brain, run 'quorate drbd resolve "
+                + resource + " --keep " + survivor + "' again.");
         if (steps.getLast().action() == Action.PRIMARY) {
             lines.add("Node " + victim + " was primary. If it is secondary when the nodes are connected, run"
                     + " 'drbdadm primary " + resource + "' there.");

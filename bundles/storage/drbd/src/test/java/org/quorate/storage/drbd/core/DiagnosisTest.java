@@ -34,7 +34,7 @@ class DiagnosisTest {
                 Recorded.of("split-brain-secondary.b").copy());
 
         assertThat(diagnosis.problem()).contains("r0", "n1 and n2");
-        assertThat(diagnosis.remedy()).contains("drbd:resolve r0 --keep NODE");
+        assertThat(diagnosis.remedy()).contains("quorate drbd resolve r0 --keep NODE");
     }
 
     @Test

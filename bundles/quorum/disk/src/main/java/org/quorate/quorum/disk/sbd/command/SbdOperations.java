@@ -122,11 +122,11 @@ public final class SbdOperations implements OperationProvider {
     public ProgramResult release(
             @Field("free the slot even if its reader is armed") @Alias("f") boolean force,
             @Field(DEVICE) @Alias("d") @Default("") @Lenient String device,
-            @Field(value = "slot number, as sbd:list shows it", most = MAX_NUMBER) int number)
+            @Field(value = "slot number, as 'quorate sbd list' shows it", most = MAX_NUMBER) int number)
             throws CommandFailedException, InterruptedException {
         return withDisk(device, disk -> {
             var slot = disk.slot(number);
-            if (!slot.used()) throw new IOException("slot " + number + " is not in use; see 'sbd:list'");
+            if (!slot.used()) throw new IOException("slot " + number + " is not in use; see 'quorate sbd list'");
             if (slot.armed().isPresent() && !force) {
                 throw new IOException(
                         slot.node() + " is armed in slot " + number + "; if that node is gone, add --force");

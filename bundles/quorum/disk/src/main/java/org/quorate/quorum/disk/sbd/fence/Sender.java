@@ -106,7 +106,7 @@ public final class Sender {
         if (slot.belongsTo(self)) throw new IOException("a node cannot fence itself; correct the parameter 'plug'");
         var own = disk.find(self).map(SbdSlot::message).orElse(SbdMessage.NONE);
         if (own.isPill()) {
-            throw new IOException("this node has itself been sent %s; if it is healthy, run 'sbd:clear %s'"
+            throw new IOException("this node has itself been sent %s; if it is healthy, run 'quorate sbd clear %s'"
                     .formatted(own.describe(), self));
         }
         var wait = waitTime(reliableReader(slot));
@@ -148,7 +148,7 @@ public final class Sender {
     private ReaderRecord armedReader(SbdSlot slot) throws IOException {
         var reader = slot.armed()
                 .orElseThrow(() -> new IOException(
-                        "%s is not armed on %s: it was stopped, has no watchdog or uses the program sbd; run 'sbd:status' on it"
+                        "%s is not armed on %s: it was stopped, has no watchdog or uses the program sbd; run 'quorate sbd status' on it"
                                 .formatted(slot.node(), disk.name())));
         if (!reader.cluster().equals(host.identity().cluster())) {
             throw new IOException("the slot of %s on %s belongs to another cluster; use one disk for each cluster"
@@ -160,8 +160,8 @@ public final class Sender {
     private ReaderRecord reliableReader(SbdSlot slot) throws IOException {
         var reader = armedReader(slot);
         if (host.peer(slot.node()).contradicts(reader.boot())) {
-            throw new IOException(
-                    "%s has not read %s since it booted; run 'sbd:status' on it".formatted(slot.node(), disk.name()));
+            throw new IOException("%s has not read %s since it booted; run 'quorate sbd status' on it"
+                    .formatted(slot.node(), disk.name()));
         }
         return reader;
     }
@@ -199,7 +199,7 @@ public final class Sender {
     public void test(String node) throws IOException, InterruptedException {
         var slot = disk.require(node);
         if (slot.message().isPill()) {
-            throw new IOException("the mailbox of %s holds %s; run 'fence:on %1$s' first"
+            throw new IOException("the mailbox of %s holds %s; run 'quorate fence on %1$s' first"
                     .formatted(node, slot.message().describe()));
         }
         disk.send(slot, new SbdMessage(Command.TEST, host.identity().node(), 0));
@@ -213,9 +213,10 @@ public final class Sender {
         }
         if (message.command() == Command.TEST) {
             disk.withdraw(slot, message);
-            throw new IOException("%s did not answer within %d s; run 'sbd:status' on it".formatted(node, seconds));
+            throw new IOException(
+                    "%s did not answer within %d s; run 'quorate sbd status' on it".formatted(node, seconds));
         } else if (message.command() != Command.CLEAR) {
-            throw new IOException("the test was replaced by " + message.describe() + "; see 'sbd:list'");
+            throw new IOException("the test was replaced by " + message.describe() + "; see 'quorate sbd list'");
         }
     }
 }

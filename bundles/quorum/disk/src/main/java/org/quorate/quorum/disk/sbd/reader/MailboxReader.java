@@ -127,7 +127,7 @@ public final class MailboxReader {
                 .filter(other -> !other.cluster().equals(self.cluster()))
                 .isPresent()) {
             throw new IOException(("slot %d of %s belongs to a node %s of another cluster; use one disk for each"
-                            + " cluster, or run 'sbd:release --force %1$d' if that node is gone")
+                            + " cluster, or run 'quorate sbd release --force %1$d' if that node is gone")
                     .formatted(slot.index(), path, slot.node()));
         }
         var thisBoot = slot.reader().filter(last -> last.boot().equals(self.boot()));
@@ -148,7 +148,7 @@ public final class MailboxReader {
                 record = new ReaderRecord(self.cluster(), self.boot(), 0, message.id());
             } else {
                 throw new IOException(
-                        "the mailbox holds %s, which arrived while the reader was not armed; run 'sbd:clear %s'"
+                        "the mailbox holds %s, which arrived while the reader was not armed; run 'quorate sbd clear %s'"
                                 .formatted(message.describe(), self.node()));
             }
         }
@@ -260,7 +260,7 @@ public final class MailboxReader {
         if (message.isPill()) {
             report(
                     State.FENCED,
-                    "this machine has restarted after %s, and starts no HA service; run 'fence:on %s' on another node"
+                    "this machine has restarted after %s, and starts no HA service; run 'quorate fence on %s' on another node"
                             .formatted(message.describe(), self.node()));
         } else {
             report(

@@ -43,10 +43,12 @@ final class Reports {
             case ARMED ->
                 status.risk().isEmpty()
                         ? List.of()
-                        : List.of(Finding.ofNode(
-                                org.quorate.health.Severity.WARNING,
-                                status.risk() + ", so the programs sbd and fence_sbd would report success too early",
-                                "shorten the watchdog's timeout, or run 'sbd:create --force --watchdog SECONDS'"));
+                        : List.of(
+                                Finding.ofNode(
+                                        org.quorate.health.Severity.WARNING,
+                                        status.risk()
+                                                + ", so the programs sbd and fence_sbd would report success too early",
+                                        "shorten the watchdog's timeout, or run 'quorate sbd create --force --watchdog SECONDS'"));
             case UNARMED -> critical(UNARMED, status);
             case FAILING -> critical(FAILING, status);
             case FENCED -> critical(FENCED, status);

@@ -57,13 +57,14 @@ final class Watchdogs {
     /** Returns a handle without starting the device. */
     Watchdog find(String setting, String settingOfHa, Duration defaultTimeout) throws IOException {
         if (setting.isBlank()) {
-            throw new IOException("no watchdog is configured; run 'settings:set org.quorate.sbd watchdog DEVICE'");
+            throw new IOException(
+                    "no watchdog is configured; run 'quorate settings set org.quorate.sbd watchdog DEVICE'");
         }
         var name = Name.of(setting);
         if (!settingOfHa.isBlank()
                 && name.canonical().equals(Name.of(settingOfHa).canonical())) {
             throw new IOException("HA also uses the watchdog " + setting
-                    + "; run 'settings:unset org.quorate.ha watchdog', or give SBD a second watchdog");
+                    + "; run 'quorate settings unset org.quorate.ha watchdog', or give SBD a second watchdog");
         }
         return providers.stream()
                 .filter(registration -> registration.type().equals(name.type()))
