@@ -22,7 +22,7 @@ class CommandAuditTest {
 
     /** Commands that change nothing, and {@code status:write}, whose only effect is a cluster log entry in the user's name. */
     private static final Set<String> EXEMPT = Set.of("""
-            quorate:__call quorate:__request quorate:__run
+            quorate:__call quorate:__plugins quorate:__request quorate:__run
             bundle:list
             pvecm:apiver pvecm:mtunnel pvecm:netcheck
             quorate:__bundles quorate:__commands quorate:__loggers quorate:__tree quorum:impact quorum:status rest:port rest:readaccess ssh:port

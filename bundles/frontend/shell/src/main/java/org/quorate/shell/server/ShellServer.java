@@ -13,10 +13,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.service.command.CommandProcessor;
 import org.apache.felix.service.command.Converter;
@@ -103,7 +103,7 @@ public final class ShellServer {
     }
 
     private Map<String, String> nodeNames() {
-        return Stream.ofNullable(nodes)
+        return Optional.ofNullable(nodes).stream()
                 .flatMap(known -> known.members().nodes().stream())
                 .collect(Collectors.toMap(
                         node -> Integer.toUnsignedString(node.nodeId()),
