@@ -174,7 +174,7 @@ class ConversionTest {
             value = {
                 "<device name='rigth' port='1'/> | \"rigth\" does not exist",
                 "<devise name='right' port='1'/> | and no others",
-                "<device name='human'/> | fence:ack",
+                "<device name='human'/> | quorate fence ack",
                 "<device name='right' port='1' action='on'/> | its actions must be",
                 "<device name='right' port='1' action='status'/> | its actions must be"
             })
