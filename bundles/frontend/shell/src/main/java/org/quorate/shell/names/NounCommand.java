@@ -113,6 +113,12 @@ public record NounCommand(ShortNameSession session, String noun, Optional<Object
         return options.contains(JSON) ? new JsonText(ExitCodes.of(result), Json.of(result)) : result;
     }
 
+    /** A script that looks a short name up, and compares it with a full name, sees the same text for both. */
+    @Override
+    public String toString() {
+        return shortName.map(Object::toString).orElse(noun);
+    }
+
     /** Returns the command that the arguments select. */
     Optional<CommandCall> select(List<?> arguments) {
         return released(arguments).or(() -> outside(words(arguments)));
