@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -14,9 +15,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.tree.ClusterTree;
@@ -30,6 +33,7 @@ import org.quorate.tree.TreeException;
             "osgi.command.scope=leak",
             "osgi.command.function=providers",
             "osgi.command.function=replace",
+            "osgi.command.function=restartWhileReconfiguring",
             "osgi.command.function=track",
             "osgi.command.function=settle",
             "osgi.command.function=measure"
@@ -80,17 +84,24 @@ public final class LeakProbe {
             }
             return bundle;
         });
-        awaitConfigurator();
         settle();
     }
 
-    /** The Configurator reads an updated bundle asynchronously. docs/design/memory.md describes the race with a further update. */
-    private static void awaitConfigurator() throws InterruptedException {
-        for (var thread : Thread.getAllStackTraces().keySet()) {
-            if (thread.getName().contains("Configurator Worker") && !thread.join(TIMEOUT)) {
-                throw new IllegalStateException("the Configurator does not finish");
+    /** Restarts a bundle again and again, while Configuration Admin delivers the configuration with the bundle's name. */
+    public void restartWhileReconfiguring(String name, int times) throws Exception {
+        var admin = context.getService(context.getServiceReference(ConfigurationAdmin.class));
+        var bundle = bundle(name);
+        outsideTheSession(() -> {
+            for (int i = 0; i < times; i++) {
+                var configuration = admin.getConfiguration(name, "?");
+                configuration.update(FrameworkUtil.asDictionary(Map.of("round", i)));
+                LockSupport.parkNanos(i % 50 * 40_000L); // varies the point at which the stop meets the delivery
+                bundle.stop();
+                configuration.delete();
+                bundle.start();
             }
-        }
+            return bundle;
+        });
     }
 
     /** Counts the current class loader of a bundle as old. The caller then replaces or removes the bundle. */

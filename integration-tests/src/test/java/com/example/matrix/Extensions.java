@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.access.Realm;
 import org.quorate.condition.ClusterSingleton;
+import org.quorate.events.Event;
+import org.quorate.events.EventListener;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
@@ -69,6 +71,7 @@ import org.quorate.storage.ListedVolume;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Volume;
+import org.quorate.tree.TreeListener;
 
 /** A working component for each extension point. The parameter of those that have one is {@code address}. */
 public final class Extensions {
@@ -352,6 +355,24 @@ public final class Extensions {
     public static final class Listener implements QuorumListener {
         @Override
         public void quorumChanged(QuorumStatus status) {}
+    }
+
+    @Component
+    public static final class Changes implements TreeListener {
+        @Override
+        public void changed(long inode) {}
+
+        @Override
+        public void nameChanged(long parentInode, String name) {}
+
+        @Override
+        public void allChanged() {}
+    }
+
+    @Component
+    public static final class Events implements EventListener {
+        @Override
+        public void recorded(Event event) {}
     }
 
     @Component

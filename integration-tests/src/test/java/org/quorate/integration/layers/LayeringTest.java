@@ -488,6 +488,28 @@ class LayeringTest {
         assertThat(users).as("use org.quorate.support." + replacement).containsExactlyInAnyOrder(exceptions);
     }
 
+    /** These classes configure a library. State that outlives a bundle belongs in NodeLifecycle. */
+    @Test
+    void noStateIsKeptInSystemProperties() {
+        var writers = ALL.stream()
+                .filter(type -> type.getCodeUnits().stream()
+                        .anyMatch(code ->
+                                calls(code, "java\\.lang\\.System\\.(setProperty|clearProperty|getProperties)\\(.*")))
+                .map(type -> type.getSimpleName());
+        assertThat(writers)
+                .isSubsetOf(
+                        "BoundedServer",
+                        "Commands",
+                        "HistoryRecorder",
+                        "HttpsSettings",
+                        "JvmState",
+                        "PmxcfsRules",
+                        "RedfishMock",
+                        "SqliteTreeStore",
+                        "SshShell")
+                .isNotEmpty();
+    }
+
     /** The JDK's executors hide failures, and cancel a periodic task after its first one. */
     @Test
     void executorsAreCreatedBySupervised() {

@@ -3,6 +3,7 @@ package org.quorate.integration.nodes;
 import com.example.leaks.Forgetful;
 import com.example.leaks.LeakProbe;
 import com.example.leaks.ServiceUser;
+import com.example.leaks.Timed;
 import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,17 @@ class LeakTest extends LeakChecks {
         var script = new StringBuilder();
         bundles.forEach(bundle -> script.append(("leak:replace " + bundle + "; ").repeat(3)));
         run(script + COMMANDS);
+        awaitReturnTo(before);
+    }
+
+    @Test
+    void settingsThatArriveWhileABundleStopsLeaveNoComponent() throws Exception {
+        var before = measure();
+        var jar = TestPlugin.of("com.example.timed", "1.0.0", Timed.class)
+                .write(node.home().resolve("deploy/timed.jar"));
+        Await.match("plugin com.example.timed 1.0.0 is installed", LeakTest::log);
+        run("leak:restartWhileReconfiguring com.example.timed 1000");
+        Files.delete(jar);
         awaitReturnTo(before);
     }
 

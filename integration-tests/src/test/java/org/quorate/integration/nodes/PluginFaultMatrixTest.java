@@ -2,11 +2,16 @@ package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,6 +33,37 @@ class PluginFaultMatrixTest extends FaultMatrix {
         return extensions().keySet().stream()
                 .filter(name -> name.matches(System.getProperty("matrix.bundles", ".*")))
                 .flatMap(name -> Stream.of(BundleFault.values()).map(fault -> Arguments.of(name, fault)));
+    }
+
+    /** A new extension point needs a fixture, or an entry in one of these lists. */
+    @Test
+    void eachExtensionPointHasAFixture() throws IOException {
+        var notServices = List.of(
+                "CommandResult",
+                "DiskImage",
+                "DiskSnapshot",
+                "FileEdit",
+                "GroupListener",
+                "TerminalChannel",
+                "TransportSession");
+        var inBuiltInMatrix =
+                List.of("DiskImages", "LiveMigration", "MovableRuntime", "ReplicaGuard", "Replicas", "TreeStore");
+        var declared = new TreeSet<String>();
+        try (var files = Files.walk(Path.of("../bundles/contract"))) {
+            for (var file : files.filter(path -> path.toString().matches(".*/src/main/.*\\.java"))
+                    .toList()) {
+                if (Files.readString(file).contains("\n@ConsumerType")) {
+                    declared.add(String.valueOf(file.getFileName()).replace(".java", ""));
+                }
+            }
+        }
+        declared.removeAll(notServices);
+        declared.removeAll(inBuiltInMatrix);
+        assertThat(extensions().values().stream()
+                        .flatMap(type -> Stream.of(type.getInterfaces()))
+                        .map(Class::getSimpleName))
+                .containsAll(declared)
+                .contains("FenceAgent");
     }
 
     @ParameterizedTest
