@@ -331,7 +331,7 @@ public final class Extensions {
     public static final class Abstainer implements Abstention {
         @Override
         public String reason() {
-            return "";
+            return "it is an example";
         }
     }
 

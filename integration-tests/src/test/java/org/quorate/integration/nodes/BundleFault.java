@@ -144,7 +144,9 @@ enum BundleFault {
         }
         if (this == CHANGED_PARAMETER
                 && (renamed.isEmpty() || !components.getFirst().startsWith("com/example/"))) {
-            descriptions(entries).forEach(name -> entries.put(name, requiringSettings(entries.get(name))));
+            descriptions(entries)
+                    .forEach(
+                            name -> entries.computeIfPresent(name, (_, description) -> requiringSettings(description)));
         }
     }
 

@@ -55,8 +55,14 @@ abstract class FaultMatrix {
         return extensions;
     }
 
-    static Path deployed(String name) {
-        return cluster.home(1).resolve("deploy/" + name + ".jar");
+    static Path build(String name, Class<?> component) throws Exception {
+        return TestPlugin.of(name, "1", component)
+                .header("-dsannotations", component.getName().replace("$", "?"))
+                .write(built(name));
+    }
+
+    static Path built(String name) {
+        return directory.resolve(name + ".jar");
     }
 
     /** @param transport the name for {@code corosync.conf} */
@@ -64,9 +70,7 @@ abstract class FaultMatrix {
         directory = temporary;
         var homes = temporary.resolve("cluster");
         for (var plugin : plugins.entrySet()) {
-            var jar = TestPlugin.of(plugin.getKey(), "1", plugin.getValue())
-                    .header("-dsannotations", plugin.getValue().getName().replace("$", "?"))
-                    .write(temporary.resolve(plugin.getKey() + ".jar"));
+            var jar = build(plugin.getKey(), plugin.getValue());
             for (var node : List.of("n1", "n2")) {
                 Files.copy(
                         jar,
@@ -112,14 +116,16 @@ abstract class FaultMatrix {
     static boolean isRefused(String name, Path original, BundleFault fault) throws Exception {
         var version = "9." + ++cases + ".0";
         var jar = fault.write(original, version, directory.resolve(version + ".jar"));
+        long began = System.nanoTime();
         var result = cluster.shell(1, "plugin:install " + jar);
         boolean rollout = !result.output().contains("cannot be rolled out");
         if (!rollout) {
             result = cluster.shell(2, "bundle:update " + name + " " + jar);
         }
         Files.createFile(BundleFault.release(jar));
-        System.out.println("CASE " + name + " " + fault + " " + result.exitCode() + ": "
-                + result.output().strip().lines().toList().getLast());
+        System.out.println(
+                "CASE " + name + " " + fault + " " + result.exitCode() + " " + (System.nanoTime() - began) / 1000000000
+                        + "s: " + result.output().strip().lines().toList().getLast());
         boolean refused = result.exitCode() != 0;
         if (!refused) {
             var undone =

@@ -2,6 +2,7 @@ package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.matrix.Extensions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,9 +26,23 @@ class PluginFaultMatrixTest extends FaultMatrix {
     private static final Set<String> NOT_CALLED =
             Set.of("com.example.shellcommand", "com.example.restresource", "com.example.page", "com.example.peer");
 
+    /** It withholds the votes of its node, so it runs only on one node, during its own cases. */
+    private static final String ABSTAINER = "com.example.abstainer";
+
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        startCluster(directory, "sharedport", extensions());
+        var plugins = extensions();
+        plugins.remove(ABSTAINER);
+        startCluster(directory, "sharedport", plugins);
+    }
+
+    @AfterEach
+    void removeAbstainer() throws IOException {
+        if (Files.deleteIfExists(cluster.home(2).resolve("deploy/abstainer.jar"))) {
+            Await.until(
+                    "n2 votes again",
+                    () -> !cluster.shell(2, "bundle:list").output().contains(ABSTAINER));
+        }
     }
 
     static Stream<Arguments> cases() {
@@ -71,6 +87,12 @@ class PluginFaultMatrixTest extends FaultMatrix {
     void aFaultyPluginIsRolledBackOnTheFirstNode(String name, BundleFault fault) throws Exception {
         boolean inCall = fault == BundleFault.THROWING_CALL || fault == BundleFault.HANG;
 
-        assertThat(isRefused(name, deployed(name), fault)).isEqualTo(!inCall || !NOT_CALLED.contains(name));
+        if (name.equals(ABSTAINER)) {
+            Files.copy(build(name, Extensions.Abstainer.class), cluster.home(2).resolve("deploy/abstainer.jar"));
+            Await.match(
+                    name + " +n2 +1.0.0 +active",
+                    () -> cluster.shell(2, "plugin:list").output());
+        }
+        assertThat(isRefused(name, built(name), fault)).isEqualTo(!inCall || !NOT_CALLED.contains(name));
     }
 }

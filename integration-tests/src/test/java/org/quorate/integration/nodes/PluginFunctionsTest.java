@@ -32,7 +32,7 @@ class PluginFunctionsTest {
                     Files.createDirectories(homes.resolve(node + "/etc")).resolve("quorate.json"),
                     "{\"org.quorate.plugins.local\": {\"start.timeout.seconds\": 10}}");
         }
-        cluster = TestCluster.startTwo(homes);
+        cluster = TestCluster.startTwoWithRest(homes, "udpu");
         succeed(install("1", "address"));
         succeed(
                 "tree:mkdir ha; tree:put ha/fence.cfg 'device pdu fence_gateway address=a\nconnect pdu node=n1\nconnect pdu node=n2'");
@@ -82,9 +82,17 @@ class PluginFunctionsTest {
     @Test
     void aVersionNumberHasOneContent() throws Exception {
         var other = agent("1", "address").header("Rebuilt", "yes").write(directory.resolve("rebuilt.jar"));
-        for (var command : List.of("plugin:install ", "bundle:update com.example.gateway ")) {
-            assertThat(refused(command + other)).contains("already installed with other content");
-        }
+        assertThat(refused("plugin:install " + other)).contains("already installed with other content");
+
+        var deployed = cluster.home(1).resolve("deploy/plain.jar");
+        TestPlugin.of("com.example.plain", "1").write(deployed);
+        Await.match("plugin com.example.plain 1.0.0 is installed", () -> cluster.log(1));
+        var rebuilt = TestPlugin.of("com.example.plain", "1").header("Rebuilt", "yes");
+        assertThat(refused("bundle:update com.example.plain " + rebuilt.write(directory.resolve("plain.jar"))))
+                .contains("already installed with other content");
+        rebuilt.write(deployed);
+        Await.match("plain.jar.*already installed with other content", () -> cluster.log(1));
+        Files.delete(deployed);
     }
 
     @Test

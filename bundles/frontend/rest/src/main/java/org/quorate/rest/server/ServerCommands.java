@@ -60,7 +60,7 @@ public final class ServerCommands {
     }
 
     /** Returns when the port is closed. */
-    @Descriptor("Stops the REST API and the web console until rest:start or the next restart of the node")
+    @Descriptor("Stops the REST API and the web console until 'quorate rest start' or the next restart of the node")
     @Audited
     public void stop() throws CommandFailedException, InterruptedException {
         setListening(false);

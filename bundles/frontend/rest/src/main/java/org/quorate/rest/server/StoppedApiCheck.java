@@ -25,7 +25,7 @@ public final class StoppedApiCheck implements HealthCheck {
                 ? List.of(Finding.ofNode(
                         Severity.WARNING,
                         "the REST API and the web console are stopped",
-                        "run 'systemctl start pveproxy' or rest:start on that node"))
+                        "run 'systemctl start pveproxy' or 'quorate rest start' on that node"))
                 : List.of();
     }
 }

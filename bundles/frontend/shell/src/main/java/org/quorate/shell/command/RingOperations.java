@@ -68,10 +68,10 @@ public final class RingOperations implements OperationProvider {
                 .orElseThrow(
                         () -> new CommandFailedException(
                                 "the ring service is not available on this node; if it was stopped, run"
-                                        + " 'systemctl restart corosync' or ring:start; otherwise check bundle:list and the node's log"));
+                                        + " 'systemctl restart corosync' or 'quorate ring start'; otherwise check 'quorate bundle list' and the node's log"));
     }
 
-    @Operation("Leave the ring until ring:start or the next restart of the node; files become read-only.")
+    @Operation("Leave the ring until 'quorate ring start' or the next restart of the node; files become read-only.")
     @Command("ring stop")
     public String stop(OperationContext context, @Field(QuorumWarning.YES) @Alias("y") boolean yes)
             throws CommandFailedException {

@@ -113,7 +113,7 @@ final class Shutdown {
         if (!await(departed, stop)) {
             LOG.log(
                     Level.ERROR,
-                    "ha: not all services have stopped; they wait until this machine is back, or until ''fence:ack {0}''",
+                    "ha: not all services have stopped; they wait until this machine is back, or until ''quorate fence ack {0}''",
                     self);
         }
     }

@@ -59,7 +59,8 @@ final class SessionOpener {
                 .filter(earlier -> earlier.origin.equals(origin) && earlier.session.hasFailed())
                 .toList();
         if (failed.size() >= MAX_BLOCKED || failed.stream().anyMatch(SessionOpener::isRecent)) {
-            throw new IOException("plugin " + origin + " has failed; see plugin:list, then update or remove it");
+            throw new IOException(
+                    "plugin " + origin + " has failed; see 'quorate plugin list', then update or remove it");
         }
         Runnable reportFault = () -> onFault.accept(transport);
         if (!sharing.contains(transport)) {

@@ -200,7 +200,7 @@ public final class TotemGroups
             LOG.log(
                     Level.WARNING,
                     "ring: waiting for the quorum provider; a large cluster file system is loaded first;"
-                            + " otherwise see bundle:list");
+                            + " otherwise see 'quorate bundle list'");
         } else if (inUse == null) {
             LOG.log(
                     Level.WARNING,
@@ -460,11 +460,11 @@ public final class TotemGroups
         var reference = best(name);
         var candidate = reference == null ? null : transports.get(reference);
         if (candidate == null) {
-            return Optional.of("no bundle provides it; see transport:list");
+            return Optional.of("no bundle provides it; see 'quorate transport list'");
         }
         if (failed.contains(reference)) {
-            return Optional.of(
-                    "plugin " + PluginOrigin.of(candidate) + " has failed; see plugin:list, then update or restart it");
+            return Optional.of("plugin " + PluginOrigin.of(candidate)
+                    + " has failed; see 'quorate plugin list', then update or restart it");
         }
         return host.check(candidate, name);
     }

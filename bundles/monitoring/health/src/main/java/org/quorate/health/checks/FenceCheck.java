@@ -45,7 +45,9 @@ public final class FenceCheck implements HealthCheck {
             return findings(identity.name(), service.paths(), Instant.now());
         } catch (FenceRefusedException e) {
             return List.of(Finding.ofCluster(
-                    Severity.CRITICAL, String.valueOf(e.getMessage()), "correct ha/fence.cfg, then run fence:check"));
+                    Severity.CRITICAL,
+                    String.valueOf(e.getMessage()),
+                    "correct ha/fence.cfg, then run 'quorate fence check'"));
         }
     }
 
@@ -57,7 +59,7 @@ public final class FenceCheck implements HealthCheck {
                 continue;
             }
             var device = "fence device " + path.device() + " for " + path.node();
-            var test = "run 'fence:check " + path.node() + "' on each listed node";
+            var test = "run 'quorate fence check " + path.node() + "' on each listed node";
             var probe = path.look().orElse(null);
             if (probe == null) {
                 findings.add(Finding.ofNode(Severity.WARNING, device + " has not been tested", test));

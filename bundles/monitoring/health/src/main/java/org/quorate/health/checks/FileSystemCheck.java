@@ -20,7 +20,7 @@ import org.quorate.tree.TreeStatus;
 @Component(property = {HealthCheck.NAME + "=filesystem", HealthCheck.TAGS + "=" + Health.READY})
 public final class FileSystemCheck implements HealthCheck {
     private static final int NEARLY_FULL_PERCENT = 80;
-    private static final String REMEDY = "see tree:status and the node's log";
+    private static final String REMEDY = "see 'quorate tree status' and the node's log";
 
     private final Demands demands;
 

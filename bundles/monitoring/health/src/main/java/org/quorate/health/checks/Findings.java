@@ -15,13 +15,14 @@ final class Findings {
         var reason = proxmoxUnit.equals("corosync")
                 ? NodeLifecycle.current().ringProblem().orElse(null)
                 : null;
-        return List.of(Finding.ofNode(
-                severity,
-                service + " is not running" + (reason == null ? "" : ": " + reason),
-                PassiveMode.isBelowProxmox()
-                        ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart "
-                                + proxmoxUnit + "'"
-                        : "unless the node is starting, see bundle:list, bundle:diag and the node's log"));
+        return List.of(
+                Finding.ofNode(
+                        severity,
+                        service + " is not running" + (reason == null ? "" : ": " + reason),
+                        PassiveMode.isBelowProxmox()
+                                ? "unless the node is starting, see 'journalctl -u quorate', and run 'systemctl restart "
+                                        + proxmoxUnit + "'"
+                                : "unless the node is starting, see 'quorate bundle list', 'quorate bundle diag' and the node's log"));
     }
 
     /** Splits a message of the form "problem; remedy". */

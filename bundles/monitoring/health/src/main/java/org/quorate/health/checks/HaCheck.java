@@ -89,7 +89,7 @@ public final class HaCheck implements HealthCheck {
                                 : Finding.ofNode(
                                         Severity.WARNING,
                                         problem,
-                                        "resolve the cause that the message names, then check ha:status"));
+                                        "resolve the cause that the message names, then check 'quorate ha status'"));
             }
         }
         for (var service : status.services()) {
@@ -129,7 +129,7 @@ public final class HaCheck implements HealthCheck {
                 .forEach(node -> findings.add(Finding.ofCluster(
                         Severity.INFO,
                         node.name() + " is in maintenance mode",
-                        "afterwards, run 'ha:maintenance disable " + node.name() + "'")));
+                        "afterwards, run 'quorate ha maintenance disable " + node.name() + "'")));
         return findings;
     }
 
@@ -140,8 +140,8 @@ public final class HaCheck implements HealthCheck {
             return Optional.empty();
         }
         var nodes = waiting.group(1);
-        return Optional.of("restore the connection to " + nodes + "; or power " + nodes + " off, then run 'fence:ack "
-                + nodes.replace(", ", "' and 'fence:ack ") + "'");
+        return Optional.of("restore the connection to " + nodes + "; or power " + nodes
+                + " off, then run 'quorate fence ack " + nodes.replace(", ", "' and 'quorate fence ack ") + "'");
     }
 
     private static String recoveryRemedy(HaService service) {
@@ -163,14 +163,14 @@ public final class HaCheck implements HealthCheck {
                         Finding.ofCluster(
                                 Severity.CRITICAL,
                                 name + " is in the state error" + cause,
-                                "repair the cause, run 'ha:set " + service.id()
+                                "repair the cause, run 'quorate ha set " + service.id()
                                         + " state=disabled', and when it has stopped, set state=started");
                     case FENCE ->
                         Finding.ofCluster(
                                 Severity.CRITICAL,
                                 name + " waits until " + service.node() + " is fenced" + cause,
-                                "if fencing does not complete, power " + service.node() + " off, then run 'fence:ack "
-                                        + service.node() + "'");
+                                "if fencing does not complete, power " + service.node()
+                                        + " off, then run 'quorate fence ack " + service.node() + "'");
                     case RECOVERY ->
                         Finding.ofCluster(
                                 Severity.CRITICAL,
@@ -184,7 +184,7 @@ public final class HaCheck implements HealthCheck {
                                         Severity.WARNING,
                                         name + cause,
                                         startupRemedy(service)
-                                                .orElse("see ha:status and the log of the service's node"));
+                                                .orElse("see 'quorate ha status' and the log of the service's node"));
                 });
     }
 }

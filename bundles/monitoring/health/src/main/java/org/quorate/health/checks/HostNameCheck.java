@@ -44,10 +44,10 @@ public final class HostNameCheck implements HealthCheck {
         return hasOtherNetwork
                 ? List.of(Finding.ofNode(
                         Severity.WARNING,
-                        "at the last start or config:reload, the host name resolved only to loopback or to addresses that"
+                        "at the last start or 'quorate config reload', the host name resolved only to loopback or to addresses that"
                                 + " this machine lacks, so migrations and the firewall's local_network fall back to the first link, "
                                 + links.getFirst().getHostAddress(),
-                        "give the host name the management address in /etc/hosts, and run config:reload"))
+                        "give the host name the management address in /etc/hosts, and run 'quorate config reload'"))
                 : List.of();
     }
 }

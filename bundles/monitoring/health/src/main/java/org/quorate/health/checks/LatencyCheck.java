@@ -75,7 +75,7 @@ public final class LatencyCheck implements HealthCheck {
                         Severity.WARNING,
                         "the round trip on link " + link.getKey() + " to " + String.join(", ", link.getValue())
                                 + " exceeds " + MAX_ROUND_TRIP.toMillis() + " ms",
-                        "move other traffic off that network, and check the load of the nodes; ring:matrix shows the"
+                        "move other traffic off that network, and check the load of the nodes; 'quorate ring matrix' shows the"
                                 + " times, and 'pvecm netcheck' tells a slow network from a busy machine"))
                 .toList();
     }

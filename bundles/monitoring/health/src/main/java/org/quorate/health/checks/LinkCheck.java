@@ -83,13 +83,13 @@ public final class LinkCheck implements HealthCheck {
             findings.add(Finding.ofCluster(
                     Severity.WARNING,
                     "link " + link + " is down between " + describe(down, rows),
-                    "check the cables, switches and firewalls of that network; ring:matrix shows all links"));
+                    "check the cables, switches and firewalls of that network; 'quorate ring matrix' shows all links"));
         }
         if (!oneWay.isEmpty()) {
             findings.add(Finding.ofCluster(
                     Severity.WARNING,
                     "link " + link + " works in one direction only: packets are lost " + String.join(", ", oneWay),
-                    "check the firewalls and routes in that direction; ring:matrix shows all links"));
+                    "check the firewalls and routes in that direction; 'quorate ring matrix' shows all links"));
         }
     }
 

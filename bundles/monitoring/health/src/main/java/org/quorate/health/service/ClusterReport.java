@@ -52,7 +52,7 @@ final class ClusterReport {
             addGap(
                     node.name(),
                     "the node is a member, but does not report its health: it is starting, or runs Quorate 0.1.0 or corosync",
-                    "upgrade or migrate it; otherwise check that bundle:list shows org.quorate.health as active there");
+                    "upgrade or migrate it; otherwise check that 'quorate bundle list' shows org.quorate.health as active there");
         } else {
             NodeReport.decode(value.get())
                     .ifPresentOrElse(

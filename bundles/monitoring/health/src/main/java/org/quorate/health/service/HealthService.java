@@ -177,7 +177,7 @@ public final class HealthService implements Health {
             report.addGap(
                     name,
                     "the state of the other nodes is unknown, because a service of this node is not running",
-                    "see bundle:list and the node's log");
+                    "see 'quorate bundle list' and the node's log");
             return report.findings();
         }
         var listed = nodes.nodes();

@@ -41,10 +41,11 @@ public final class ConfigurationCheck implements HealthCheck {
     public List<Finding> check() {
         var findings = new ArrayList<Finding>();
         for (var problem : configuration.refused()) {
-            findings.add(Finding.ofNode(
-                    Severity.WARNING,
-                    "configuration not applied: " + problem,
-                    "correct corosync.conf, or restart or reload if the change waits for that; see config:status"));
+            findings.add(
+                    Finding.ofNode(
+                            Severity.WARNING,
+                            "configuration not applied: " + problem,
+                            "correct corosync.conf, or restart or reload if the change waits for that; see 'quorate config status'"));
         }
         splits.find()
                 .ifPresent(split -> findings.add(

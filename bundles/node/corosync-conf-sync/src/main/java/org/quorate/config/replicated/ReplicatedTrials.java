@@ -148,7 +148,7 @@ public final class ReplicatedTrials implements ConfigurationTrials {
 
     private void requireSettled() throws ConfigurationException {
         if (!isSettled()) {
-            throw refused("an earlier change is not in effect yet", "see config:status and the node's log");
+            throw refused("an earlier change is not in effect yet", "see 'quorate config status' and the node's log");
         }
     }
 
@@ -191,7 +191,8 @@ public final class ReplicatedTrials implements ConfigurationTrials {
         if (!answered) {
             runner.send(new TrialMessage.Abort(trial.id(), "not all members have loaded it"));
             throw refused(
-                    "not all members have loaded the file, so it is reverted", "see pvecm status and config:status");
+                    "not all members have loaded the file, so it is reverted",
+                    "see 'pvecm status' and 'quorate config status'");
         }
     }
 
@@ -233,10 +234,11 @@ public final class ReplicatedTrials implements ConfigurationTrials {
         if (!runner.await(
                 TIMEOUT,
                 () -> runner.version() != trial.base() && runner.status().isEmpty())) {
-            throw refused(version + " is confirmed, but this node has not stored it yet", "see config:status");
+            throw refused(
+                    version + " is confirmed, but this node has not stored it yet", "see 'quorate config status'");
         }
         if (!configuration.cluster().document().text().equals(trial.text())) {
-            throw refused(version + " was replaced by another change at the same time", "see config:status");
+            throw refused(version + " was replaced by another change at the same time", "see 'quorate config status'");
         }
         return trial.version();
     }
@@ -248,7 +250,7 @@ public final class ReplicatedTrials implements ConfigurationTrials {
             throw refused(
                     (e.mayHaveBeenApplied() ? "the outcome of the confirmation is unknown: " : "not confirmed: ")
                             + e.getMessage(),
-                    "see config:status on a quorate node");
+                    "see 'quorate config status' on a quorate node");
         }
     }
 
@@ -278,7 +280,7 @@ public final class ReplicatedTrials implements ConfigurationTrials {
         runner.abort("requested on " + configuration.members().local().name());
         if (!runner.await(
                 TIMEOUT, () -> ending(trial).isPresent() && runner.status().isEmpty())) {
-            throw refused("the revert has not completed yet", "see config:status");
+            throw refused("the revert has not completed yet", "see 'quorate config status'");
         }
         if (runner.version() != trial.base()) {
             throw refused("not reverted: " + lastOutcome().orElse(""), "");

@@ -69,9 +69,9 @@ public final class ServiceHosts {
             throw SharedFile.refused(
                     "cannot remove " + node + ", which may be running HA services (" + String.join(", ", services)
                             + ") and could no longer be fenced",
-                    "move them with 'ha:maintenance enable " + node
+                    "move them with 'quorate ha maintenance enable " + node
                             + "' in the shell; if the node is unreachable, fence it,"
-                            + " or verify that it is off and run 'fence:ack " + node + "'");
+                            + " or verify that it is off and run 'quorate fence ack " + node + "'");
         }
     }
 }

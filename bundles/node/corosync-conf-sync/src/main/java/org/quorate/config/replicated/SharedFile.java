@@ -272,7 +272,7 @@ final class SharedFile {
         while (!condition.getAsBoolean()) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (left <= 0) {
-                throw refused(ifNot, "see config:status on each node");
+                throw refused(ifNot, "see 'quorate config status' on each node");
             }
             wait(left);
         }

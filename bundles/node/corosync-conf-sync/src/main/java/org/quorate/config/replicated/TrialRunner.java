@@ -162,7 +162,7 @@ final class TrialRunner extends GroupClient implements TrialState.Host {
         if (!trySend(SEND_TIMEOUT, TrialCodec.encode(message))) {
             LOG.log(
                     Level.WARNING,
-                    "corosync.conf: cannot notify the other nodes of an unconfirmed change; see ring:status");
+                    "corosync.conf: cannot notify the other nodes of an unconfirmed change; see 'quorate ring status'");
         }
     }
 

@@ -176,7 +176,7 @@ public final class ClusterPlugins implements Plugins {
             if (!entry.reversible()) {
                 throw new PluginException(
                         name + " was already rolled back to " + entry.current().version()
-                                + ", and no earlier version is kept; use plugin:install or plugin:remove");
+                                + ", and no earlier version is kept; use 'quorate plugin install' or 'quorate plugin remove'");
             }
             return new Request(user, Change.rollback(name, entry), false, dryRun);
         });
@@ -327,9 +327,10 @@ public final class ClusterPlugins implements Plugins {
                         name + " is part of the product " + product.get().product() + "; name that product instead");
             }
             var names = committed.read().keySet().stream().sorted().toList();
-            throw new PluginException(Excerpt.of(name, MAX_QUOTE_CHARS) + " was not installed with plugin:install; "
-                    + (names.isEmpty() ? "no plugin was" : "give one of " + String.join(", ", names))
-                    + ". To remove a plugin with source deploy, delete it from that directory");
+            throw new PluginException(
+                    Excerpt.of(name, MAX_QUOTE_CHARS) + " was not installed with 'quorate plugin install'; "
+                            + (names.isEmpty() ? "no plugin was" : "give one of " + String.join(", ", names))
+                            + ". To remove a plugin with source deploy, delete it from that directory");
         }
         return entry.get();
     }

@@ -57,7 +57,8 @@ final class CommittedState {
         try {
             return JsonFormat.committed(content);
         } catch (IllegalArgumentException e) {
-            throw new PluginException(PATH + " is invalid: " + e.getMessage() + "; restore it with tree:restore");
+            throw new PluginException(
+                    PATH + " is invalid: " + e.getMessage() + "; restore it with 'quorate tree restore'");
         }
     }
 }

@@ -22,7 +22,7 @@ public final class CommittedStateCheck implements FileCheck {
             return List.of(FileProblem.warning(
                     0,
                     "the file is invalid, so plugins cannot be changed: " + e.getMessage()
-                            + "; restore it with tree:restore"));
+                            + "; restore it with 'quorate tree restore'"));
         }
     }
 }

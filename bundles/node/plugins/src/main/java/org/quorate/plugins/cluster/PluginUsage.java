@@ -39,6 +39,6 @@ public final class PluginUsage implements FeatureUsage {
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of("plugins are installed (" + String.join(", ", names)
-                        + "); run plugin:remove, or delete them from the deploy directory");
+                        + "); run 'quorate plugin remove', or delete them from the deploy directory");
     }
 }

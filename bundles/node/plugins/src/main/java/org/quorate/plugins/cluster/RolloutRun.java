@@ -31,7 +31,7 @@ final class RolloutRun {
         this.change = request.change();
         this.failure = Optional.of(
                 change.name()
-                        + ": the plugin manager stopped during the rollout; the nodes converge by themselves, so check plugin:list");
+                        + ": the plugin manager stopped during the rollout; the nodes converge by themselves, so check 'quorate plugin list'");
         this.coordinator = new Coordinator(UUID.randomUUID().toString(), request, Participant.now(), line -> {
             audit.accept(line);
             lines.add(Optional.of(line));

@@ -49,7 +49,7 @@ public final class PluginCheck implements HealthCheck {
     static Optional<Finding> finding(String name, String state, String detail) {
         var plugin = "plugin " + name;
         var cause = detail.isEmpty() ? "" : ": " + detail;
-        var replace = "see the node's log; install a corrected version, or run 'plugin:rollback " + name + "'";
+        var replace = "see the node's log; install a corrected version, or run 'quorate plugin rollback " + name + "'";
         return Optional.ofNullable(
                 switch (state) {
                     // The detail of a fault has its time and count, which would be published with each repetition.
@@ -67,12 +67,12 @@ public final class PluginCheck implements HealthCheck {
                         Finding.ofNode(
                                 Severity.WARNING,
                                 plugin + " is stopped" + cause,
-                                "run 'bundle:start " + name + "', or remove the plugin");
+                                "run 'quorate bundle start " + name + "', or remove the plugin");
                     case "pending" ->
                         Finding.ofNode(
                                 Severity.WARNING,
                                 plugin + " is not at the cluster's version" + cause,
-                                "the node follows when it is quorate; see plugin:list");
+                                "the node follows when it is quorate; see 'quorate plugin list'");
                     default -> null;
                 });
     }

@@ -111,7 +111,7 @@ final class Deployer {
                     .forEach(
                             bundle -> reconciler.reject(
                                     bundle,
-                                    "it was uninstalled by a command, and returns when the node restarts; delete its file or run plugin:remove"));
+                                    "it was uninstalled by a command, and returns when the node restarts; delete its file or run 'quorate plugin remove'"));
             reconcile();
         }
     }
@@ -234,7 +234,7 @@ final class Deployer {
         if (first(name)
                 .filter(candidate -> candidate.source() == Source.CLUSTER)
                 .isPresent()) {
-            throw new PluginException(name + " was installed by a rollout; update it with plugin:install");
+            throw new PluginException(name + " was installed by a rollout; update it with 'quorate plugin install'");
         }
         try {
             var jar = read(file);

@@ -246,7 +246,7 @@ final class Exchange {
             try {
                 lifecycle.start(bundle);
             } catch (PluginException e) {
-                LOG.log(Level.ERROR, "{0}; run bundle:start or restart the node", e.getMessage());
+                LOG.log(Level.ERROR, "{0}; run 'quorate bundle start' or restart the node", e.getMessage());
             }
         }
     }

@@ -111,12 +111,12 @@ record Inventory(
                 .filter(member -> !Bundles.isStarted(member)
                         && !(Bundles.isFragment(member) && member.getState() == Bundle.RESOLVED))
                 .toList();
-        var details = new ArrayList<>(
-                List.of(fault.orElse(""), note, source == Source.COMMAND ? "installed with bundle:update" : ""));
+        var details = new ArrayList<>(List.of(
+                fault.orElse(""), note, source == Source.COMMAND ? "installed with 'quorate bundle update'" : ""));
         stopped.stream()
                 .filter(Bundles::isPart)
-                .forEach(
-                        part -> details.add("run 'bundle:start " + part.getBundleId() + "' for " + Bundles.name(part)));
+                .forEach(part ->
+                        details.add("run 'quorate bundle start " + part.getBundleId() + "' for " + Bundles.name(part)));
         origin.ifPresent(
                 candidate -> Products.absent(candidate.jar(), unit).forEach(part -> details.add("without " + part)));
         details.removeIf(String::isEmpty);

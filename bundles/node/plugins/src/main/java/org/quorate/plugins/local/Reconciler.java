@@ -265,8 +265,8 @@ final class Reconciler {
                 .filter(builtIn -> jar.version().compareTo(builtIn) < (mayEqual ? 0 : 1))
                 .map(builtIn -> "it is not newer than the built-in version " + builtIn + "; "
                         + switch (source) {
-                            case CLUSTER -> "use a newer version, or run plugin:remove " + jar.name();
-                            case COMMAND -> "run bundle:update " + jar.name() + " to discard it";
+                            case CLUSTER -> "use a newer version, or run 'quorate plugin remove " + jar.name() + "'";
+                            case COMMAND -> "run 'quorate bundle update " + jar.name() + "' to discard it";
                             case DEPLOY, LAST_HEALTHY -> "delete the file";
                         });
     }

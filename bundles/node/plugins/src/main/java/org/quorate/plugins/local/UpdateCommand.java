@@ -65,7 +65,7 @@ public final class UpdateCommand {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("bundle:update " + name
-                    + ": interrupted; the operation continues in the background, see bundle:list");
+                    + ": interrupted; the operation continues in the background, see 'quorate bundle list'");
         }
         return UpdatedBundle.of(matching(name).orElse(bundle));
     }
@@ -73,9 +73,9 @@ public final class UpdateCommand {
     private Bundle find(String text) throws CommandFailedException {
         var bundle = matching(text)
                 .orElseThrow(() -> new CommandFailedException(
-                        "no bundle has the id or symbolic name " + text + "; see bundle:list"));
+                        "no bundle has the id or symbolic name " + text + "; see 'quorate bundle list'"));
         if (bundle.getBundleId() == 0) {
-            throw new CommandFailedException("bundle 0 is the framework itself; node:stop stops the node");
+            throw new CommandFailedException("bundle 0 is the framework itself; 'quorate node stop' stops the node");
         }
         return bundle;
     }

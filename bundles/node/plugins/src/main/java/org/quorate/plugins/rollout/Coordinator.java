@@ -121,8 +121,8 @@ public final class Coordinator {
                 + (skipped.isEmpty() ? "" : "; not updated yet: " + String.join(", ", skipped)));
         if (change.isCanary()) {
             progress.accept(
-                    "to update the other nodes, install it again without --nodes; to end the canary, run plugin:rollback "
-                            + change.name());
+                    "to update the other nodes, install it again without --nodes; to end the canary, run 'quorate plugin rollback "
+                            + change.name() + "'");
         }
     }
 
@@ -139,7 +139,7 @@ public final class Coordinator {
     public void commitUnknown(String reason) {
         phase = Phase.DONE;
         failure = "it is unknown whether the result was recorded (" + reason
-                + "); all nodes converge on either the old or the new version, so check plugin:list when the cluster is quorate";
+                + "); all nodes converge on either the old or the new version, so check 'quorate plugin list' when the cluster is quorate";
     }
 
     private void gather(long now, ClusterView view) {
@@ -336,7 +336,7 @@ public final class Coordinator {
             failure += notRestored.isEmpty()
                     ? "; all nodes were rolled back"
                     : "; the rollback is not confirmed on " + String.join(", ", notRestored)
-                            + " and continues there, so check plugin:list";
+                            + " and continues there, so check 'quorate plugin list'";
             phase = Phase.DONE;
         } else {
             restore.add(update.removeLast());

@@ -71,7 +71,7 @@ public final class DemandService implements Demands {
             }
             if (reference.getBundle() != null) {
                 throw new IllegalStateException(
-                        properties.get("component.name") + " cannot be activated; see bundle:diag");
+                        properties.get("component.name") + " cannot be activated; see 'quorate bundle diag'");
             }
         }
         return Optional.empty();

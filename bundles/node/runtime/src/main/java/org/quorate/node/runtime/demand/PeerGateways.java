@@ -57,7 +57,7 @@ public final class PeerGateways {
         PeerService gateway = connection -> {
             NodeStart.await();
             if (!(context.getService(service) instanceof PeerService target)) {
-                throw new IOException("the service " + name + " cannot be activated; see bundle:diag");
+                throw new IOException("the service " + name + " cannot be activated; see 'quorate bundle diag'");
             }
             target.serve(connection);
         };

@@ -29,7 +29,7 @@ record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
                                 "HA has not released all resources; wait until 'ha-manager status' lists none"),
                         when(
                                 value("sbd").startsWith("armed"),
-                                "SBD uses the watchdog driver of HA; run 'settings:unset org.quorate.sbd device'"));
+                                "SBD uses the watchdog driver of HA; run 'quorate settings unset org.quorate.sbd device'"));
             case FENCING ->
                 Stream.of(
                         count(
@@ -62,9 +62,10 @@ record Usage(NodeFiles files, ClusterStatus status, NodeIdentity self) {
                         value("drbd/1").length() > EMPTY_DRBD_REPORT,
                         "this node has DRBD resources; stop them with 'drbdadm down', and remove their configuration"));
             case FIREWALL ->
-                Stream.of(when(
-                        files.hasState("state/firewall"),
-                        "this node has loaded firewall rules; run 'settings:set org.quorate.firewall enforce false'"));
+                Stream.of(
+                        when(
+                                files.hasState("state/firewall"),
+                                "this node has loaded firewall rules; run 'quorate settings set org.quorate.firewall enforce false'"));
         };
         return reasons.flatMap(Optional::stream).findFirst();
     }

@@ -97,10 +97,12 @@ final class FeatureChanges {
     private Optional<String> usage(Bundle bundle, List<Bundle> leaving) {
         var name = bundle.getSymbolicName();
         if (isPlugin(bundle)) {
-            return Optional.of("a plugin replaces its bundle " + name + "; remove that plugin, see plugin:list");
+            return Optional.of(
+                    "a plugin replaces its bundle " + name + "; remove that plugin, see 'quorate plugin list'");
         }
         if (bundle.getState() == Bundle.RESOLVED && bundle.getHeaders("").get("Service-Component") != null) {
-            return Optional.of("its bundle " + name + " is stopped and cannot be asked; run bundle:start " + name);
+            return Optional.of(
+                    "its bundle " + name + " is stopped and cannot be asked; run 'quorate bundle start " + name + "'");
         }
         var users = new ArrayList<>(bundles.wiring().getDependencyClosure(List.of(bundle)));
         for (var service : Objects.requireNonNullElse(bundle.getRegisteredServices(), new ServiceReference<?>[0])) {
@@ -123,7 +125,7 @@ final class FeatureChanges {
                 .map(user -> ProductPart.at(user.getLocation())
                                 .map(ProductPart::product)
                                 .orElse(user.getSymbolicName()) + " uses " + name
-                        + "; remove that plugin, see plugin:list");
+                        + "; remove that plugin, see 'quorate plugin list'");
     }
 
     private Optional<String> ask(ServiceReference<?> service) {

@@ -72,14 +72,14 @@ public final class FeatureOperations implements OperationProvider {
 
     @Operation("Enable features and those that they require on this node, now and at each start.")
     @Command("feature enable {feature...}")
-    public ProgramResult enable(@Field("names, as feature:list shows them") @Lenient List<String> feature)
+    public ProgramResult enable(@Field("names, as 'quorate feature list' shows them") @Lenient List<String> feature)
             throws CommandFailedException {
         return change("enable", () -> changes.enable(names(feature)));
     }
 
     @Operation("Disable features on this node, now and at each start, unless they are in use.")
     @Command("feature disable {feature...}")
-    public ProgramResult disable(@Field("names, as feature:list shows them") @Lenient List<String> feature)
+    public ProgramResult disable(@Field("names, as 'quorate feature list' shows them") @Lenient List<String> feature)
             throws CommandFailedException {
         return change("disable", () -> changes.disable(names(feature)));
     }
@@ -88,7 +88,8 @@ public final class FeatureOperations implements OperationProvider {
         var names = Arrays.asList(String.join(",", arguments).split(",", -1));
         for (var name : names) {
             if (bundles.products().containsKey(name)) {
-                throw new FeatureException(name + " is a product; change it with plugin:install or plugin:remove");
+                throw new FeatureException(
+                        name + " is a product; change it with 'quorate plugin install' or 'quorate plugin remove'");
             }
         }
         return names;
@@ -123,10 +124,10 @@ public final class FeatureOperations implements OperationProvider {
             }
             throw new CommandFailedException(command
                     + cause.getMessage()
-                    + (cause instanceof FeatureException ? "" : "; see bundle:list and the node's log"));
+                    + (cause instanceof FeatureException ? "" : "; see 'quorate bundle list' and the node's log"));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new CommandFailedException(command + "interrupted; the change continues, see feature:list");
+            throw new CommandFailedException(command + "interrupted; the change continues, see 'quorate feature list'");
         }
     }
 }

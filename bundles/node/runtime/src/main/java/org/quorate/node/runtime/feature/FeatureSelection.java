@@ -134,7 +134,8 @@ public record FeatureSelection(
             var name = override.getKey();
             if (override.getValue() && !enabled.contains(name)) {
                 warnings.add("etc/quorate.features enables " + name + ", which stays disabled: "
-                        + obstacle(name).orElse("it requires a disabled feature; run feature:enable " + name));
+                        + obstacle(name)
+                                .orElse("it requires a disabled feature; run 'quorate feature enable " + name + "'"));
             } else if (!override.getValue() && enabled.contains(name)) {
                 warnings.add("etc/quorate.features disables " + name
                         + ", which stays enabled because the node or one of its options needs it; delete the line");
@@ -181,7 +182,7 @@ public record FeatureSelection(
         result.removeAll(names);
         for (var name : names) {
             if (index.feature(name).name().equals(FeatureIndex.CORE)) {
-                throw new FeatureException("core cannot be disabled; node:stop stops the node");
+                throw new FeatureException("core cannot be disabled; 'quorate node stop' stops the node");
             }
             var dependents = new ArrayList<String>();
             for (var other : running) {
