@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -139,13 +140,21 @@ final class NodeFramework {
 
     /** Waits until somebody stops it. */
     void awaitStop() {
+        awaitStopWhile(() -> true);
+    }
+
+    /** Returns whether the framework has stopped before the condition has ended. */
+    boolean awaitStopWhile(BooleanSupplier condition) {
         try {
             while (!hasStopped()) {
-                // the node is running
+                if (!condition.getAsBoolean()) {
+                    return false;
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+        return true;
     }
 
     /** Waits briefly for the framework to stop. */

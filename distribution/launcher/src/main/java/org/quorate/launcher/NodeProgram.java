@@ -166,7 +166,10 @@ public final class NodeProgram {
                 framework.start(logging, host);
                 service.started(framework.probe());
                 HeapLimit.guard();
-                framework.awaitStop();
+                if (!framework.awaitStopWhile(
+                        () -> NodeLifecycle.current().exitCode().isEmpty())) {
+                    StopSignal.boundExit(framework);
+                }
             } finally {
                 signal.forget();
             }

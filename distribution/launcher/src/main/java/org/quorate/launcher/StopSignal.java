@@ -16,6 +16,9 @@ final class StopSignal {
     /** A node that takes longer is left to its neighbours, who notice that it is gone. Its services may have to be stopped first. */
     private static final Duration BOUND = Duration.ofSeconds(100);
 
+    /** Lets the command or the rollout that has caused an abort receive the reason. */
+    private static final Duration REPLY_TIME = Duration.ofSeconds(2);
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Logger LOG = Logger.getLogger(StopSignal.class.getName());
@@ -38,6 +41,20 @@ final class StopSignal {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
             join(); // the signal's thread ends the process
+        }
+    }
+
+    /** Waits for the stop after a fatal error. Ends the process as a crash would if a bundle blocks that stop. */
+    static void boundExit(NodeFramework framework) {
+        var lifecycle = NodeLifecycle.current();
+        boolean inOrder = framework.awaitStop(lifecycle.isAborted() ? REPLY_TIME : BOUND);
+        while (!inOrder && !lifecycle.isAborted() && lifecycle.takePostponement()) {
+            inOrder = framework.awaitStop(BOUND);
+        }
+        if (!inOrder) {
+            LOG.warning("the node cannot stop in order; terminating the process");
+            NodeLog.close();
+            Runtime.getRuntime().halt(lifecycle.exitCode().orElse(StartException.ENVIRONMENT));
         }
     }
 

@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Timeout;
 
 /** Two nodes whose configuration uses a plugin for each extension point, and the checks for the rollout of one {@link BundleFault}. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class FaultMatrix {
     private static final String SETTINGS = """
             {"org.quorate.plugins.local": {"start.timeout.seconds": 10}, "org.quorate.ha": {"watchdog": "acme:address"}}
@@ -44,6 +47,7 @@ abstract class FaultMatrix {
     private static Path directory;
 
     private static int cases;
+    private static boolean damaged;
 
     /** Returns the fixtures by the symbolic name of their bundle. */
     static Map<String, Class<?>> extensions() {
@@ -95,7 +99,7 @@ abstract class FaultMatrix {
     private static void awaitFunctions() {
         for (int node : List.of(1, 2)) {
             var text = "case " + cases + " on n" + node;
-            Await.within(Duration.ofMinutes(3), "the mount of n" + node + " accepts a write", () -> {
+            Await.within(Duration.ofSeconds(90), "the mount of n" + node + " accepts a write", () -> {
                 Files.writeString(cluster.file(node, "matrix"), text);
                 return true;
             });
@@ -114,15 +118,33 @@ abstract class FaultMatrix {
      * @return whether the gate refused it
      */
     static boolean isRefused(String name, Path original, BundleFault fault) throws Exception {
+        if (damaged) { // by a case that has failed, which must not fail the following ones
+            for (int node : List.of(1, 2)) {
+                if (cluster.isRunning(node)) {
+                    cluster.kill(node);
+                }
+                cluster.restartWithRest(node);
+            }
+            awaitFunctions();
+        }
+        damaged = true;
         var version = "9." + ++cases + ".0";
         var jar = fault.write(original, version, directory.resolve(version + ".jar"));
         long began = System.nanoTime();
-        var result = cluster.shell(1, "plugin:install " + jar);
-        boolean rollout = !result.output().contains("cannot be rolled out");
-        if (!rollout) {
-            result = cluster.shell(2, "bundle:update " + name + " " + jar);
+        Program.Result result;
+        boolean rollout;
+        try {
+            result = cluster.shell(1, "plugin:install " + jar);
+            rollout = !result.output().contains("cannot be rolled out");
+            if (!rollout) {
+                result = cluster.shell(2, "bundle:update " + name + " " + jar);
+            }
+            if (result.exitCode() != 0) {
+                awaitRecovery(name, version); // while the calls still hang
+            }
+        } finally {
+            Files.createFile(BundleFault.release(jar));
         }
-        Files.createFile(BundleFault.release(jar));
         System.out.println(
                 "CASE " + name + " " + fault + " " + result.exitCode() + " " + (System.nanoTime() - began) / 1000000000
                         + "s: " + result.output().strip().lines().toList().getLast());
@@ -131,16 +153,8 @@ abstract class FaultMatrix {
             var undone =
                     rollout ? cluster.shell(1, "plugin:remove " + name) : cluster.shell(2, "bundle:update " + name);
             assertThat(undone.exitCode()).as(undone.toString()).isZero();
+            awaitRecovery(name, version);
         }
-        Await.within(Duration.ofMinutes(3), "n2 runs the previous version", () -> {
-            if (cluster.hasExitedUnexpectedly(2)) {
-                System.out.println("CASE " + name + " " + fault + " stopped n2");
-                cluster.restartWithRest(2);
-            }
-            var bundles = cluster.shell(2, "bundle:list").output();
-            return bundles.contains(name) && !bundles.contains(version);
-        });
-        awaitFunctions();
         assertThat(cluster.isRunning(1)).isTrue();
         if (refused && !name.equals("com.example.singleton")) { // only the leader can test a singleton
             assertThat(cluster.log(1)).doesNotContain("activate " + name + " " + version);
@@ -148,6 +162,20 @@ abstract class FaultMatrix {
         if (fault == BundleFault.UNLOADABLE_CLASS) {
             assertThat(result.output()).contains("missing/Base");
         }
+        damaged = false;
         return refused;
+    }
+
+    /** Starts n2 again if it has exited, as systemd does. */
+    private static void awaitRecovery(String name, String version) {
+        Await.within(Duration.ofSeconds(90), "n2 runs the previous version", () -> {
+            if (cluster.hasExitedUnexpectedly(2)) {
+                System.out.println("CASE " + name + " stopped n2");
+                cluster.restartWithRest(2);
+            }
+            var bundles = cluster.shell(2, "bundle:list").output();
+            return bundles.contains(name) && !bundles.contains(version);
+        });
+        awaitFunctions();
     }
 }

@@ -111,7 +111,7 @@ class PluginFunctionsTest {
 
         // An edit of the file has no command that could restore it. Each node keeps the previous values, also after a
         // restart.
-        var file = cluster.file(1, "quorate/config/gateway.json");
+        var file = cluster.file(1, "priv/quorate/config/gateway.json");
         Files.writeString(file, "{\"host\": \"typo\"}");
         for (int node : List.of(1, 2)) {
             Await.match(

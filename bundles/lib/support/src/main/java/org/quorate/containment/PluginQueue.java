@@ -78,7 +78,8 @@ public final class PluginQueue implements AutoCloseable {
 
     private void drain() {
         for (var event = next(); event != null; event = next()) {
-            try (var _ = PluginContext.enter(origin)) {
+            try (var _ = PluginContext.enter(origin);
+                    var _ = ListenerCall.begin(origin, operation)) {
                 event.run();
             } catch (Throwable failure) {
                 if (!isClosed()) {

@@ -62,7 +62,8 @@ public final class PluginWatch implements AutoCloseable {
     public boolean run(String operation, PluginCalls.Action action) {
         var outer = current;
         current = new Call(operation);
-        try (var _ = PluginContext.enter(loader)) {
+        try (var _ = PluginContext.enter(loader);
+                var _ = ListenerCall.begin(origin, operation)) {
             action.run();
             return true;
         } catch (Throwable failure) {

@@ -6,6 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.containment.PluginFaults;
+import org.quorate.containment.PluginOrigin;
 import org.quorate.tree.TreeListener;
 
 /** Tells the listeners, and the counters of observed files, what a change changed. One that fails does not keep the others from hearing. */
@@ -82,6 +84,11 @@ final class Listeners {
             try {
                 blockingDetector.call(listener, () -> what.accept(listener));
             } catch (RuntimeException | LinkageError e) { // the latter of a bundle that goes
+                var origin = PluginOrigin.of(listener);
+                if (e instanceof RuntimeException
+                        && !origin.name().equals(PluginOrigin.of(this).name())) {
+                    var _ = PluginFaults.threw(origin, "TreeListener", e); // fails the health gate of a replacement
+                }
                 LOG.log(
                         Level.WARNING,
                         "tree listener {0} failed: {1}",

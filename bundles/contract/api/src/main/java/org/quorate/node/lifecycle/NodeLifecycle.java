@@ -66,6 +66,7 @@ public final class NodeLifecycle {
     private volatile Optional<Path> ringDirectory = Optional.empty();
     private volatile Optional<String> ringProblem = Optional.empty();
     private volatile OptionalInt exitCode = OptionalInt.empty();
+    private volatile boolean aborted;
     private volatile boolean restartRequested;
     private volatile boolean mounted;
 
@@ -178,6 +179,17 @@ public final class NodeLifecycle {
     /** Sets the exit code of the process. The caller then stops the framework. */
     public void requestExit(int code) {
         exitCode = OptionalInt.of(code);
+    }
+
+    /** Makes the launcher end the process with exit code 1, without stopping the framework. For a node that cannot stop in order. */
+    public void abort() {
+        aborted = true;
+        requestExit(1);
+    }
+
+    /** Returns whether {@link #abort} was called. */
+    public boolean isAborted() {
+        return aborted;
     }
 
     /** Returns whether the launcher starts another run when the framework has stopped. */

@@ -44,17 +44,18 @@ final class Deployer {
                 .orElse(List.of());
         this.safeMode = safeMode;
         this.bundles = new Bundles(context);
+        this.trials = new FatalTrials(home);
         this.framework = new Exchange.Framework(
                 context,
                 bundles,
                 new Wiring(context, bundles),
                 new Lifecycle(bundles, settings.startTimeout()),
-                new Health(context, settings.startTimeout()));
+                new Health(context, settings.startTimeout()),
+                trials);
         this.builtIns =
                 new BuiltIns(bundles, context.getDataFile("replaced.properties").toPath(), shipped);
         this.store = new JarStore(home, context.getDataFile("jars").toPath(), settings);
         var installer = new Installer(framework, builtIns);
-        this.trials = new FatalTrials(home);
         this.reconciler = new Reconciler(store, bundles, builtIns, installer, trials);
         this.requests = new Requests(bundles, builtIns, store, installer, reconciler);
         this.boot = new Boot(framework, builtIns, reconciler);
@@ -176,6 +177,7 @@ final class Deployer {
         refuseInSafeMode();
         try {
             var jar = read(file);
+            trials.refuseAborted(jar);
             // A rollback may return to a version with fewer services.
             boolean older = bundles.current(jar.name())
                     .filter(bundle -> bundle.getVersion().compareTo(jar.version()) > 0)

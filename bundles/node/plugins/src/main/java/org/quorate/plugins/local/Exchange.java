@@ -21,7 +21,13 @@ final class Exchange {
     private static final Logger LOG = System.getLogger(Exchange.class.getName());
 
     /** The collaborators of every exchange. */
-    record Framework(BundleContext context, Bundles bundles, Wiring wiring, Lifecycle lifecycle, Health health) {}
+    record Framework(
+            BundleContext context,
+            Bundles bundles,
+            Wiring wiring,
+            Lifecycle lifecycle,
+            Health health,
+            FatalTrials trials) {}
 
     /** The last step of an exchange; if it fails, the exchange is rolled back. */
     interface Commit {
@@ -121,13 +127,14 @@ final class Exchange {
             gate.await();
             ring.check();
             gate.awaitFunctions();
-            Thread.sleep(Health.SETTLE);
+            gate.settle();
             ring.check();
             gate.await();
             if (!changesDefaults) {
                 commit.run();
             }
         } catch (PluginException | IOException | RuntimeException e) {
+            stopRejected(e);
             rollBack();
             gate.activateDependents();
             throw refusal(e);
@@ -147,8 +154,11 @@ final class Exchange {
     }
 
     private PluginException refusal(Exception cause) {
-        return new PluginException(
-                (cause instanceof PluginException ? cause.getMessage() : cause.toString()) + outcome());
+        return new PluginException(describe(cause) + outcome());
+    }
+
+    private static String describe(Exception cause) {
+        return cause instanceof PluginException ? String.valueOf(cause.getMessage()) : cause.toString();
     }
 
     private String outcome() {
@@ -221,15 +231,42 @@ final class Exchange {
         }
     }
 
-    private void rollBack() throws PluginException, InterruptedException {
+    /**
+     * Stops the successors and their dependents. Ends the process if a replacement of a built-in bundle still blocks the node: no thread can
+     * be taken out of its code, and a member that no longer applies changes stalls the others.
+     */
+    private void stopRejected(Exception cause) throws PluginException, InterruptedException {
         for (var dependent : dependents.reversed()) {
-            lifecycle.stop(dependent);
+            lifecycle.stopRejected(dependent);
         }
         for (var successor : successors.reversed()) {
+            boolean ran = Bundles.isStarted(successor);
             if (successor.getState() == Bundle.ACTIVE) {
-                lifecycle.stop(successor);
+                lifecycle.stopRejected(successor);
+            }
+            if (ran && Lifecycle.isOwn(successor) && Bundles.isManaged(successor)) {
+                var blocked = blockage(successor);
+                if (blocked.isPresent()) {
+                    var reason = describe(cause) + "; " + blocked.get();
+                    framework.trials().abort(successors, Bundles.describe(successor) + " was refused: " + reason);
+                    throw new PluginException(
+                            reason + ", so the node exits. It has the previous version at its next start");
+                }
             }
         }
+    }
+
+    private Optional<String> blockage(Bundle rejected) throws InterruptedException {
+        if (rejected.getState() > Bundle.RESOLVED) {
+            return Optional.of("it does not stop");
+        }
+        // During the switch of a transport, the old version still runs classes of the same names.
+        return old.stream().anyMatch(Bundles::isStarted)
+                ? Optional.empty()
+                : BlockedThreads.in(rejected).map(thread -> "it blocks the thread " + thread);
+    }
+
+    private void rollBack() throws PluginException, InterruptedException {
         successors.forEach(bundles::hide);
         old.forEach(bundles::show);
         // A fragment stays attached to its host until it is uninstalled.

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.osgi.framework.Bundle;
 import org.quorate.node.lifecycle.NodeLifecycle;
+import org.quorate.plugin.PluginException;
 import org.quorate.support.DurableFiles;
 
 /**
@@ -22,7 +24,7 @@ final class FatalTrials {
 
     private final Path file;
 
-    /** The stamps of the files, by name. */
+    /** The stamps of the deployed files, by name. The digest of each JAR that has blocked the node is a further key. */
     private final Properties fatal = new Properties();
 
     private final Set<Candidate> untested = ConcurrentHashMap.newKeySet();
@@ -62,11 +64,31 @@ final class FatalTrials {
         }
     }
 
+    /** Refuses a JAR of a rollout that has blocked this node. A node that follows the cluster would otherwise try it after each start. */
+    void refuseAborted(PluginJar jar) throws PluginException {
+        if (fatal.containsKey(jar.sha256())) {
+            throw new PluginException(
+                    jar + " was refused: it has blocked this node before; install a corrected version, or delete "
+                            + file + " and restart the node");
+        }
+    }
+
+    /** Ends the process without stopping the bundles, because the tested ones block it. */
+    void abort(List<Bundle> tested, String reason) {
+        tested.stream().filter(Bundles::isManaged).forEach(bundle -> fatal.setProperty(Bundles.sha256(bundle), ""));
+        store();
+        LOG.log(Level.ERROR, "{0}; the node exits, and has the previous version at its next start", reason);
+        NodeLifecycle.current().abort();
+    }
+
     /** Stores the files whose test is under way. */
     void record() {
-        if (untested.isEmpty()) {
-            return;
+        if (!untested.isEmpty()) {
+            store();
         }
+    }
+
+    private void store() {
         untested.forEach(candidate ->
                 fatal.setProperty(name(candidate), candidate.origin().stamp()));
         try {

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.quorate.containment.ExtensionUsage.Use;
+import org.quorate.containment.ListenerCall;
 import org.quorate.containment.PluginFaults;
 import org.quorate.plugin.PluginException;
 
@@ -33,6 +34,7 @@ final class Gate {
     private Dependents dependents = new Dependents(List.of(), List.of(), List.of(), List.of());
     private List<Bundle> faultless = List.of();
     private List<Use> uses = List.of();
+    private boolean keepsListeners;
     private Set<String> ownServices = Set.of();
     private Set<String> otherServices = Set.of();
 
@@ -103,6 +105,8 @@ final class Gate {
     /** Requires the functions that work now. */
     void keepFunctions() throws InterruptedException {
         if (!health.isBooting()) {
+            keepsListeners = !old.isEmpty()
+                    && old.stream().allMatch(bundle -> Health.fault(bundle).isEmpty());
             functions.record(withRewiredPlugins(successors.stream().anyMatch(Bundles::isManaged) ? old : List.of()));
         }
     }
@@ -119,6 +123,28 @@ final class Gate {
         }
         await();
         functions.await(withRewiredPlugins(successors), this::checkFailures);
+    }
+
+    /** Waits for failures that follow the start, and for the end of the listener calls that have begun by then. */
+    void settle() throws PluginException, InterruptedException {
+        Thread.sleep(Health.SETTLE);
+        long deadline = System.nanoTime() + health.timeout().toNanos();
+        var calls = successors.stream()
+                .filter(_ -> keepsListeners)
+                .flatMap(bundle -> ListenerCall.running(
+                        Bundles.name(bundle), bundle.getVersion().toString())
+                        .stream())
+                .toList();
+        for (var call : calls) {
+            while (call.isRunning()) {
+                checkFailures();
+                if (System.nanoTime() - deadline > 0) {
+                    throw new PluginException(call.operation() + " did not return within "
+                            + health.timeout().toSeconds() + " s");
+                }
+                Thread.sleep(POLL);
+            }
+        }
     }
 
     /** Activates the dependents and updates their faults. Returns the bundles that block. */

@@ -47,11 +47,20 @@ final class Lifecycle {
 
     /** Returns false if the bundle is blocked. One that throws has stopped nevertheless. */
     boolean stop(Bundle bundle) throws InterruptedException {
+        return stop(bundle, isOwn(bundle) ? OWN_STOP_TIMEOUT : timeout);
+    }
+
+    /** Stops a bundle that has failed its test, and is therefore not given time to finish its work. */
+    boolean stopRejected(Bundle bundle) throws InterruptedException {
+        return stop(bundle, timeout);
+    }
+
+    private boolean stop(Bundle bundle, Duration limit) throws InterruptedException {
         if (Bundles.isFragment(bundle) || bundle.getState() == Bundle.UNINSTALLED) {
             return true;
         }
         try {
-            call(bundle, "stop", isOwn(bundle) ? OWN_STOP_TIMEOUT : timeout, bundle::stop);
+            call(bundle, "stop", limit, bundle::stop);
             return true;
         } catch (PluginException e) {
             LOG.log(Level.WARNING, "{0}", e.getMessage());

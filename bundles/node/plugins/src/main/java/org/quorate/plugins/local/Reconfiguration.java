@@ -31,7 +31,7 @@ record Reconfiguration(Exchange.Framework framework, List<Bundle> plugins) {
         try {
             apply.run();
             gate.awaitFunctions();
-            Thread.sleep(Health.SETTLE);
+            gate.settle();
             gate.await();
         } catch (PluginException e) {
             health.delivery().ifPresent(ConfigurationDelivery::abandon);

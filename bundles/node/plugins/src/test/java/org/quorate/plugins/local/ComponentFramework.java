@@ -54,7 +54,8 @@ final class ComponentFramework {
                 bundles,
                 new Wiring(context(), bundles),
                 new Lifecycle(bundles, timeout),
-                new Health(context(), timeout));
+                new Health(context(), timeout),
+                new FatalTrials(directory));
         start("org.quorate.api", "", "Export-Package: " + FeatureUsage.class.getPackageName());
     }
 
