@@ -20,6 +20,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Asks the REST API of a node, which it knows by the authority of the cluster. */
@@ -103,13 +104,19 @@ final class ApiClient implements AutoCloseable {
 
     /** Sends an anonymous GET with another {@code Host} header, which Java's HTTP client does not permit. */
     String statusLine(String path, String host) throws IOException {
-        var address = URI.create(server);
-        try (var socket = client.sslContext().getSocketFactory().createSocket(address.getHost(), address.getPort())) {
-            socket.setSoTimeout(60_000);
+        try (var socket = connect()) {
             var request = "GET /api2/json/" + path + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(UTF_8));
             return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
         }
+    }
+
+    /** Opens a connection, on which a read fails after 60 seconds. */
+    SSLSocket connect() throws IOException {
+        var address = URI.create(server);
+        var socket = client.sslContext().getSocketFactory().createSocket(address.getHost(), address.getPort());
+        socket.setSoTimeout(60_000);
+        return (SSLSocket) socket;
     }
 
     /** Is that user from now on. */

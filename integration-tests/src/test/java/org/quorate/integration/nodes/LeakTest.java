@@ -112,15 +112,13 @@ class LeakTest extends LeakChecks {
 
     private static void callPlugin(LoneNode server) throws Exception {
         var authority = run(server, "tree:cat pve-root-ca.pem");
-        Await.match("known", () -> {
-            try (var api = new ApiClient(
-                    "127.0.0.1:" + server.shell("rest:port").output().strip(), authority)) {
-                api.login("root@pam", PASSWORD);
-                return api.call("GET", "cluster/faulty/record", "").body();
-            } catch (AssertionError e) {
-                return e.toString(); // the login fails while the server restarts
-            }
-        });
+        Await.until("the API listens", () -> server.shell("rest:port").exitCode() == 0);
+        try (var api =
+                new ApiClient("127.0.0.1:" + server.shell("rest:port").output().strip(), authority)) {
+            api.login("root@pam", PASSWORD);
+            Await.match(
+                    "known", () -> api.call("GET", "cluster/faulty/record", "").body());
+        }
     }
 
     private static String log() throws Exception {

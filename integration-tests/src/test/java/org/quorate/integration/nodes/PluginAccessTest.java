@@ -2,21 +2,21 @@ package org.quorate.integration.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.vendor.FirstPreprocessor;
 import com.example.vendor.PeerCalls;
 import com.example.vendor.SanDriver;
 import com.example.vendor.WebParts;
 import java.io.File;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -162,7 +162,7 @@ class PluginAccessTest {
         shell("bundle:stop org.quorate.rest");
         try {
             for (var path : UNDECLARED) {
-                assertThat(status("GET", path)).as(path).isEqualTo(503);
+                assertThatThrownBy(() -> status("GET", path), path).isInstanceOf(ConnectException.class);
             }
         } finally {
             restart("bundle:start org.quorate.rest");
@@ -182,16 +182,14 @@ class PluginAccessTest {
         var statuses = new HashSet<Integer>();
         for (int i = 0; !restarts.isDone(); i++) {
             var path = UNDECLARED.get(i % UNDECLARED.size());
-            var request = new FutureTask<>(() -> status("GET", path));
-            Thread.startVirtualThread(request);
             try {
-                statuses.add(request.get(5, TimeUnit.SECONDS));
-            } catch (ExecutionException | TimeoutException _) {
-                request.cancel(true); // the server is restarting
+                statuses.add(status("GET", path));
+            } catch (IOException _) {
+                // The port is closed. RestLifecycleTest checks that an accepted request is answered.
             }
         }
         restarts.get();
-        assertThat(statuses).contains(401, 503).doesNotContain(200);
+        assertThat(statuses).containsExactlyInAnyOrder(401, 503);
     }
 
     @Test
@@ -259,11 +257,9 @@ class PluginAccessTest {
         Await.match("PeerService acme/1, whose caller timed out, did not return", () -> shell("plugin:list"));
     }
 
-    /** Runs a command that restarts the server, and waits until it serves again. */
+    /** Runs a command that restarts a part of the API, and waits until it serves again. */
     private static void restart(String command) throws Exception {
-        int before = log().lastIndexOf("org.apache.felix.http Started");
         shell(command);
-        Await.until("the server has restarted", () -> log().lastIndexOf("org.apache.felix.http Started") > before);
         awaitPlugin();
     }
 

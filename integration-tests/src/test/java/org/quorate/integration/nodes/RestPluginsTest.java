@@ -1,17 +1,16 @@
 package org.quorate.integration.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.rest.FakeVersion;
 import com.example.rest.FaultyResource;
+import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,11 +99,14 @@ class RestPluginsTest {
             for (var bundle : List.of("org.quorate.access", "org.quorate.rest")) {
                 shell("bundle:stop " + bundle);
                 try {
-                    awaitRefusal(anonymous, "requests cannot be authenticated");
+                    if (bundle.equals("org.quorate.rest")) {
+                        assertThatThrownBy(() -> anonymous.call("GET", "cluster/faulty/null", ""))
+                                .isInstanceOf(ConnectException.class);
+                    } else {
+                        awaitRefusal(anonymous, "requests cannot be authenticated");
+                    }
                 } finally {
-                    long starts = serverStarts();
                     shell("bundle:start " + bundle);
-                    Await.until("the server has restarted", () -> serverStarts() > starts);
                 }
                 awaitRefusal(anonymous, "no ticket");
             }
@@ -126,33 +128,18 @@ class RestPluginsTest {
             var restarts = new FutureTask<>(() -> {
                 for (int i = 0; i < (Boolean.getBoolean("quorate.long") ? 4 : 1); i++) {
                     shell("bundle:stop org.quorate.clusterfs; bundle:stop org.quorate.status");
-                    long starts = serverStarts();
                     shell("bundle:start org.quorate.status; bundle:start org.quorate.clusterfs");
-                    Await.until("the server has restarted", () -> serverStarts() > starts);
                     Await.match("repoid", () -> get("version"));
                 }
                 return true;
             });
             Thread.startVirtualThread(restarts);
             while (!restarts.isDone()) {
-                var request = new FutureTask<>(
-                        () -> anonymous.call("GET", "cluster/status", "").statusCode());
-                Thread.startVirtualThread(request);
-                try {
-                    statuses.add(request.get(5, TimeUnit.SECONDS));
-                } catch (ExecutionException | TimeoutException _) {
-                    request.cancel(true); // a restarting server closes a connection, or leaves it unanswered
-                }
+                statuses.add(anonymous.call("GET", "cluster/status", "").statusCode());
             }
             restarts.get();
         }
-        assertThat(statuses).contains(401, 503).doesNotContain(200);
-    }
-
-    private static long serverStarts() throws Exception {
-        return log().lines()
-                .filter(line -> line.contains("org.apache.felix.http Started"))
-                .count();
+        assertThat(statuses).containsExactlyInAnyOrder(401, 503);
     }
 
     private static void awaitRefusal(ApiClient anonymous, String message) {

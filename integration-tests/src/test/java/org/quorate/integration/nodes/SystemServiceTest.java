@@ -113,7 +113,7 @@ class SystemServiceTest {
                 .containsExactly("READY=1", "RELOADING=1", "READY=1", "RELOADING=1", "READY=1", "STOPPING=1");
         assertThat(lines("output")).isEmpty();
         assertThat(lines("home/log/quorate.log"))
-                .filteredOn(line -> !line.matches("\\S+ \\S+ INFO +(org.quorate.|org.apache.felix.http Started).*"))
+                .filteredOn(line -> !line.matches("\\S+ \\S+ INFO +org.quorate..*"))
                 .isEmpty();
     }
 

@@ -126,6 +126,11 @@ final class HttpsApi {
                     throw StartException.usage(
                             program + ": /" + String.join("/", path) + " is an event stream; use 'quorate timeline'");
                 }
+                if (response.statusCode() == UNAVAILABLE
+                        && response.headers().allValues("Retry-After").contains("1")) {
+                    throw new NotReadyException(
+                            "a part of the API is starting or stopping"); // no route has received the request
+                }
                 return result(
                         verb.method() + " /" + String.join("/", path),
                         response.statusCode(),

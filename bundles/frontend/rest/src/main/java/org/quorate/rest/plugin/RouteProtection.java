@@ -42,13 +42,18 @@ public final class RouteProtection implements FindHook, EventListenerHook {
     @Activate
     public RouteProtection(BundleContext context) {
         self = context.getBundle();
+        routes = new BuiltInRoutes(components(self));
+    }
+
+    /** Returns the classes of a bundle's components, if they are named after them. */
+    static List<Class<?>> components(Bundle bundle) {
         var descriptions =
-                String.valueOf(self.getHeaders("").get("Service-Component")).split(",", -1);
-        routes = new BuiltInRoutes(load(
-                self,
+                String.valueOf(bundle.getHeaders("").get("Service-Component")).split(",", -1);
+        return load(
+                bundle,
                 Stream.of(descriptions)
                         .map(file -> file.strip().replaceAll("^OSGI-INF/|\\.xml$", ""))
-                        .toList()));
+                        .toList());
     }
 
     @Override
@@ -107,15 +112,20 @@ public final class RouteProtection implements FindHook, EventListenerHook {
             return routes.hiddenByApplication(path)
                     .map(route -> "the REST application at " + base + " would replace the built-in route " + route);
         }
+        return defaultPath(service, bundle)
+                .flatMap(path -> routes.hiddenByResource(path)
+                        .map(route -> "the REST resource " + path + " would replace the built-in route " + route));
+    }
+
+    /** Returns the path of a resource; empty if it is unknown, or if the resource belongs to another application than the API. */
+    static Optional<String> defaultPath(ServiceReference<?> service, Bundle bundle) {
         var select = service.getProperty(JAKARTA_RS_APPLICATION_SELECT);
         if (select instanceof String filter
                 && !filter.contains(JAKARTA_RS_DEFAULT_APPLICATION)
                 && !filter.contains("*")) {
             return Optional.empty();
         }
-        return path(service, bundle)
-                .flatMap(path -> routes.hiddenByResource(path)
-                        .map(route -> "the REST resource " + path + " would replace the built-in route " + route));
+        return path(service, bundle);
     }
 
     /** Finds the class by name, because getting the service would run the plugin's code. */

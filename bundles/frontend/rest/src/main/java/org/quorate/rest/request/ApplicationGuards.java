@@ -6,7 +6,6 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.DynamicFeature;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.FeatureContext;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsApplicationS
 import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.access.Caller;
 import org.quorate.operations.declaration.Declaration;
+import org.quorate.rest.response.ErrorReply;
 import org.quorate.spi.operation.OperationException;
 
 /** Applies {@code @Allowed} in the Jakarta REST applications of plugins. The {@link ServletGuard} has already identified the caller. */
@@ -44,8 +44,8 @@ public final class ApplicationGuards implements DynamicFeature {
                 }
             } catch (OperationException e) {
                 request.abortWith(Response.status(e.kind().status())
-                        .type(MediaType.TEXT_PLAIN_TYPE)
-                        .entity(e.getMessage() + "\n")
+                        .type(ErrorReply.TYPE)
+                        .entity(ErrorReply.json(String.valueOf(e.getMessage())))
                         .build());
             }
         }

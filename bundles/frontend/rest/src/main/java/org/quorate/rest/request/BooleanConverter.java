@@ -5,13 +5,9 @@ import jakarta.ws.rs.ext.ParamConverterProvider;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.operations.declaration.Rule;
 
 /** Parses boolean parameters as Proxmox VE does. The default converter accepts only {@code true}. */
-@Component(service = ParamConverterProvider.class)
-@JakartarsExtension
 public final class BooleanConverter implements ParamConverterProvider {
 
     private static final ParamConverter<Boolean> CONVERTER = new ParamConverter<>() {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.osgi.service.servlet.whiteboard.Preprocessor;
+import org.quorate.rest.response.ErrorReply;
 
 /**
  * Passes each request of the HTTP server to the {@link ServletGuard}, and refuses it while there is none. It outlives this bundle, so its
@@ -30,22 +31,15 @@ public final class Checkpoint implements Preprocessor, Consumer<Optional<Filter>
         if (current.isPresent()) {
             current.get().doFilter(request, response, chain);
         } else {
-            refuse(
-                    (HttpServletResponse) response,
-                    HttpServletResponse.SC_SERVICE_UNAVAILABLE,
-                    UnguardedRefusal.MESSAGE);
+            refuse((HttpServletResponse) response);
         }
     }
 
-    /** Replies with plain text, which tells {@code pvesh} that the API has not seen the request. */
-    static void refuse(HttpServletResponse response, int status, String message) throws IOException {
-        response.setStatus(status);
-        if (status == HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
-            response.setHeader("Retry-After", "1");
-        }
+    private static void refuse(HttpServletResponse response) throws IOException {
+        response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+        response.setHeader("Retry-After", ErrorReply.RETRY_SECONDS);
         response.setHeader("Cache-Control", "no-store");
-        response.setHeader("X-Content-Type-Options", "nosniff");
-        response.setContentType("text/plain;charset=UTF-8");
-        response.getWriter().write(message + "\n");
+        response.setContentType(ErrorReply.TYPE);
+        response.getWriter().write(UnguardedRefusal.BODY);
     }
 }

@@ -9,12 +9,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
 /** Moves the parameters in the body of a DELETE request to its query, because clients send them in either place. */
-@Component(service = ContainerRequestFilter.class)
-@JakartarsExtension
 @PreMatching
 public final class DeleteBodies implements ContainerRequestFilter {
     @Override

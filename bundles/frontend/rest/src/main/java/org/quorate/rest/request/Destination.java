@@ -5,6 +5,7 @@ import jakarta.servlet.Servlet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -59,9 +60,12 @@ record Destination(BundleContext context, RequestInfoDTO info) {
                         .isPresent();
     }
 
-    /** Returns whether the servlet has been unregistered, which the HTTP server learns a moment later. */
-    boolean isGone() {
-        return id() > 0 && service(null, id()).isEmpty();
+    /** Returns whether the servlet, its context or a filter has been unregistered, which the HTTP server learns a moment later. */
+    boolean isChanging() {
+        return LongStream.concat(
+                        LongStream.of(id(), info.servletContextId),
+                        Stream.of(info.filterDTOs).mapToLong(filter -> filter.serviceId))
+                .anyMatch(id -> id > 0 && service(null, id).isEmpty());
     }
 
     /** Returns whether a plugin's filter or preprocessor receives the request, and so can reply instead of the servlet. */

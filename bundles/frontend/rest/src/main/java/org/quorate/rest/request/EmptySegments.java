@@ -4,12 +4,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.UriBuilder;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
 /** Takes {@code //} in a path as {@code /}: clients that others wrote ask for {@code /api2/json//version}. */
-@Component(service = ContainerRequestFilter.class)
-@JakartarsExtension
 @PreMatching
 public final class EmptySegments implements ContainerRequestFilter {
     @Override

@@ -13,6 +13,7 @@ import java.util.Hashtable;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
@@ -32,12 +33,16 @@ import org.osgi.service.servlet.whiteboard.Preprocessor;
 public final class GuardRequirement {
     private static final String CHECKPOINT = "quorate.rest.checkpoint";
 
-    /** Marks the requests of an application that has its guards. */
+    /** Marks the requests of an application that has its guards, and refuses them if the guards have been deactivated. */
     @PreMatching
-    static final class Marker implements ContainerRequestFilter {
+    record Marker(BooleanSupplier active) implements ContainerRequestFilter {
         @Override
         public void filter(ContainerRequestContext request) {
-            request.setProperty(GUARDED, true);
+            if (active.getAsBoolean()) {
+                request.setProperty(GUARDED, true);
+            } else {
+                UnguardedRefusal.refuse(request, UnguardedRefusal.BODY);
+            }
         }
     }
 

@@ -6,14 +6,8 @@ import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.UriBuilder;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.osgi.service.component.annotations.Activate;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
 /** Replaces {@code /nodes/localhost} with the name of this node, before routes, privileges and the audit log see the path. */
-@Component(service = ContainerRequestFilter.class)
-@JakartarsExtension
 @PreMatching
 public final class LocalhostAlias implements ContainerRequestFilter {
     private static final String ALIAS = "localhost";
@@ -22,8 +16,7 @@ public final class LocalhostAlias implements ContainerRequestFilter {
     private final NodeProxy proxy;
 
     /** Creates the filter. */
-    @Activate
-    public LocalhostAlias(@Reference NodeProxy proxy) {
+    public LocalhostAlias(NodeProxy proxy) {
         this.proxy = proxy;
     }
 

@@ -36,6 +36,7 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.mode.PassiveMode;
+import org.quorate.rest.response.ErrorReply;
 import org.quorate.rest.response.ForwardedBody;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.status.ClusterStatus;
@@ -139,9 +140,22 @@ public final class NodeProxy {
         return query == null ? "" : "?" + query;
     }
 
+    /** Nodes up to release 0.3.0 reply with plain text or HTML while their API starts or stops. */
     private static Response relayed(HttpResponse<byte[]> response) {
+        var type = response.headers().firstValue(HttpHeaders.CONTENT_TYPE).orElse("");
+        var body = response.body();
+        if (type.startsWith("text/") && response.statusCode() >= Response.Status.BAD_REQUEST.getStatusCode()) {
+            body = ErrorReply.json(
+                            type.startsWith("text/plain")
+                                    ? new String(body, UTF_8).strip()
+                                    : "the node's HTTP server has failed; see its log")
+                    .getBytes(UTF_8);
+        }
         return Response.status(response.statusCode())
-                .entity(new ForwardedBody(response.body()))
+                .header(
+                        HttpHeaders.RETRY_AFTER,
+                        response.headers().firstValue(HttpHeaders.RETRY_AFTER).orElse(null))
+                .entity(new ForwardedBody(body))
                 .build();
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.glassfish.jersey.internal.inject.InjectionManager;
@@ -32,6 +33,7 @@ import org.quorate.operations.declaration.Binding;
 import org.quorate.operations.declaration.Declaration;
 import org.quorate.operations.declaration.PathTemplate;
 import org.quorate.operations.declaration.RouteBinding;
+import org.quorate.rest.response.ErrorReply;
 import org.quorate.rest.response.UnknownRoutes;
 import org.quorate.spi.operation.OperationContext;
 import org.quorate.spi.operation.OperationException;
@@ -44,6 +46,7 @@ final class OperationFilter implements ContainerRequestFilter {
     private final Callers callers;
     private final NodeProxy proxy;
     private final Guards.Config config;
+    private final Predicate<String> isMissingResource;
     private final InjectionManager injection;
     private volatile @Nullable List<ContainerRequestFilter> laterFilters;
 
@@ -108,7 +111,9 @@ final class OperationFilter implements ContainerRequestFilter {
             Callers callers,
             NodeProxy proxy,
             Guards.Config config,
+            Predicate<String> isMissingResource,
             InjectionManager injection) {
+        this.isMissingResource = isMissingResource;
         this.routes = routes;
         this.callers = callers;
         this.proxy = proxy;
@@ -130,6 +135,8 @@ final class OperationFilter implements ContainerRequestFilter {
         var absence = routes.absence(method, path);
         if (absence.isPresent()) {
             forwardOrRefuse(request, path, absence.get());
+        } else if (isMissingResource.test("/" + String.join("/", path))) {
+            UnguardedRefusal.refuse(request, ErrorReply.json(ErrorReply.RETRY));
         } else if (routes.targets().stream()
                 .anyMatch(other -> other.route().path().match(path).isPresent())) {
             request.setProperty(UnknownRoutes.OTHER_METHOD, true);

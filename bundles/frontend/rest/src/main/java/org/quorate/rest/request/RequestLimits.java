@@ -8,8 +8,6 @@ import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.input.LimitedInput;
 import org.quorate.rest.response.ApiException;
 
@@ -17,8 +15,6 @@ import org.quorate.rest.response.ApiException;
  * Applies the limits that hold for every request, before it is matched or authenticated. The body limit also covers
  * methods for which {@link Guard} leaves the body to the resource.
  */
-@Component(service = ContainerRequestFilter.class)
-@JakartarsExtension
 @PreMatching
 public final class RequestLimits implements ContainerRequestFilter {
     /** Request line and headers together; the HTTP server enforces it. */

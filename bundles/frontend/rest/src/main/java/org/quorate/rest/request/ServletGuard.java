@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
@@ -37,6 +38,7 @@ import org.osgi.service.servlet.runtime.HttpServiceRuntime;
 import org.quorate.access.Caller;
 import org.quorate.rest.request.Destination.Kind;
 import org.quorate.rest.response.ApiException;
+import org.quorate.rest.response.ErrorReply;
 
 /**
  * Requires a login for everything on the HTTP server except the console's files and the default REST application, which has {@link Guards}.
@@ -59,7 +61,10 @@ public final class ServletGuard implements Filter {
     private static final System.Logger LOG = System.getLogger(ServletGuard.class.getName());
     private static final Pattern CONSOLE_FILES =
             Pattern.compile("/(index\\.html|icon\\.svg|licenses\\.txt|(assets|panels)/.+)?");
-    private static final String RETRY = "the API is starting or a plugin is being replaced; send the request again";
+    private static final String RETRY = ErrorReply.RETRY;
+
+    /** The request attribute of a request that a servlet other than the API's has received. */
+    private static final String DELIVERED = ADMISSION + ".delivered";
 
     @ObjectClassDefinition(name = "Servlets of plugins")
     @interface Config {
@@ -74,7 +79,7 @@ public final class ServletGuard implements Filter {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
     private volatile @Nullable Callers callers;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, target = "(component.name=org.quorate.rest.request.Guards)")
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, target = Guards.FILTER)
     private volatile @Nullable DynamicFeature guards;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -126,24 +131,23 @@ public final class ServletGuard implements Filter {
         Caller caller = null;
         try {
             var destination = destination(request);
+            var kind = destination.kind();
             if (publicPaths.contains(request.getRequestURI()) && publicPaths.contains(destination.info().path)) {
                 request.setAttribute(ADMISSION, true);
-            } else if (needsLogin(request, destination)) {
+            } else if (needsLogin(request, destination, kind)) {
                 caller = identify(request);
                 authorize(caller, destination);
                 request.setAttribute(ADMISSION, caller);
             }
             request.setAttribute(REQUEST, request);
-            chain.doFilter(
-                    new AdmittedRequest(
-                            request, caller, () -> destination(request).id() == destination.id()),
-                    response);
+            chain.doFilter(new AdmittedRequest(request, caller, () -> confirm(request, destination, kind)), response);
             Upload.discardRest(request, response);
         } catch (AdmittedRequest.ServletChangedException _) {
-            Checkpoint.refuse(response, SC_SERVICE_UNAVAILABLE, RETRY);
+            ErrorReply.send(request, response, SC_SERVICE_UNAVAILABLE, RETRY);
         } catch (ApiException e) {
             int status = e.getResponse().getStatus();
-            Checkpoint.refuse(
+            ErrorReply.send(
+                    request,
                     response,
                     status,
                     e.getMessage()
@@ -155,6 +159,22 @@ public final class ServletGuard implements Filter {
                 common.audit().record(caller, request.getMethod(), request.getRequestURI(), response.getStatus());
             }
         }
+    }
+
+    /** Returns whether the server has selected the servlet for which the request was admitted. */
+    private boolean confirm(HttpServletRequest request, Destination destination, Kind kind) {
+        if (destination(request).id() != destination.id()) {
+            return false;
+        }
+        if (kind != Kind.API) {
+            request.setAttribute(DELIVERED, true);
+        }
+        return true;
+    }
+
+    /** Returns whether a route of the API or another servlet has received the request with these attributes. */
+    public static boolean wasDelivered(Function<String, @Nullable Object> attributes) {
+        return attributes.apply(DELIVERED) != null || attributes.apply(UnguardedRefusal.GUARDED) != null;
     }
 
     /** A factory configuration of Felix HTTP adds a server with other servlets, so the port selects among several. */
@@ -171,12 +191,10 @@ public final class ServletGuard implements Filter {
     }
 
     /** A plugin's filter sees anonymous requests only for Quorate's own paths. Otherwise a filter for all paths would prevent the login. */
-    private boolean needsLogin(HttpServletRequest request, Destination destination) {
+    private boolean needsLogin(HttpServletRequest request, Destination destination, Kind kind) {
         var path = destination.info().path;
-        var kind = destination.kind();
         boolean isApi = path.startsWith(Destination.API_PATH + "/");
-        if ((isApi && (kind == Kind.NOTHING || kind == Kind.CONSOLE))
-                || (kind == Kind.SERVLET && destination.isGone())) {
+        if ((isApi && (kind == Kind.NOTHING || kind == Kind.CONSOLE)) || destination.isChanging()) {
             throw new ApiException(SC_SERVICE_UNAVAILABLE, RETRY);
         }
         var routes = api;

@@ -10,16 +10,16 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.lang.annotation.Annotation;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 
 /** Wraps the result of a resource method, including a null result, in {@code data}. */
-@Component(service = ContainerResponseFilter.class)
-@JakartarsExtension
 public final class Envelope implements ContainerResponseFilter {
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
+        if (response.getStatus() == Response.Status.SERVICE_UNAVAILABLE.getStatusCode()
+                && !response.getHeaders().containsKey(HttpHeaders.RETRY_AFTER)) {
+            response.getHeaders().putSingle(HttpHeaders.RETRY_AFTER, ErrorReply.LATER_SECONDS);
+        }
         if (response.getEntity() instanceof StreamingOutput
                 || response.getStatusInfo().getFamily() == Response.Status.Family.INFORMATIONAL) {
             return; // a stream or WebSocket has its own format

@@ -4,13 +4,9 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import java.util.Map;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.spi.operation.OperationException;
 
 /** Maps exceptions to responses. An unexpected exception is logged, and the client receives status 500 without details. */
-@Component(service = ExceptionMapper.class)
-@JakartarsExtension
 public final class FailureMapper implements ExceptionMapper<Throwable> {
     private static final System.Logger LOG = System.getLogger(FailureMapper.class.getName());
 

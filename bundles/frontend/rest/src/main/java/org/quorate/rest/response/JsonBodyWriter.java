@@ -11,13 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.operations.reply.ResultJson;
 
 /** Writes response bodies as JSON. */
-@Component(service = MessageBodyWriter.class)
-@JakartarsExtension
 public final class JsonBodyWriter implements MessageBodyWriter<Record> {
 
     @Override

@@ -5,13 +5,9 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.jakartars.whiteboard.propertytypes.JakartarsExtension;
 import org.quorate.input.Excerpt;
 
 /** Explains the failure of a request that matches no route. As a filter, it marks the requests that match one. */
-@Component(service = ContainerRequestFilter.class)
-@JakartarsExtension
 public final class UnknownRoutes implements ContainerRequestFilter {
     /** The property of a request whose path has an operation, but only for another method. */
     public static final String OTHER_METHOD = "quorate.rest.other-method";

@@ -3,19 +3,13 @@ package org.quorate.rest.server;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
-import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.servlet.runtime.HttpServiceRuntime;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Invitation;
 import org.quorate.access.Invitations;
@@ -34,42 +28,21 @@ import org.quorate.status.ClusterStatus;
         scope = "rest",
         function = {"port"})
 public final class Endpoint implements Invitations {
-    /** The library writes an IPv6 address without brackets, and leaves the usual port out. */
-    private static final Pattern URL = Pattern.compile("https://(.+?)(?::([0-9]+))?/.*");
-
-    private static final int USUAL_PORT = 443;
-
-    private final List<Place> places;
+    private final Listening server;
     private final JoinTokens tokens;
     private final NodeCertificates certificates;
     private final KnownNodes nodes;
     private final ClusterStatus status;
 
-    private record Place(String host, int port) {
-        static Place of(String url) {
-            var parts = URL.matcher(url + "/");
-            if (!parts.matches()) {
-                throw new IllegalArgumentException("not an HTTPS address: " + url);
-            }
-            return new Place(parts.group(1), parts.group(2) == null ? USUAL_PORT : Integer.parseInt(parts.group(2)));
-        }
-
-        @Override
-        public String toString() {
-            return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
-        }
-    }
-
     /** Of the server that runs. */
     @Activate
     public Endpoint(
-            @Reference(service = HttpServiceRuntime.class, target = "(osgi.http.endpoint=https*)")
-                    Map<String, Object> server,
+            @Reference Listening server,
             @Reference JoinTokens tokens,
             @Reference NodeCertificates certificates,
             @Reference KnownNodes nodes,
             @Reference ClusterStatus status) {
-        this.places = places(server.get("osgi.http.endpoint"));
+        this.server = server;
         this.tokens = tokens;
         this.certificates = certificates;
         this.nodes = nodes;
@@ -84,21 +57,10 @@ public final class Endpoint implements Invitations {
         status.put(NodeProxy.ADDRESS_KEY, new byte[0]);
     }
 
-    /** The property has one address or several. */
-    private static List<Place> places(@Nullable Object endpoints) {
-        var all = endpoints instanceof String[] several ? several : new String[] {String.valueOf(endpoints)};
-        return Stream.of(all).map(Place::of).toList();
-    }
-
-    /** Returns the port in the endpoint property of an HTTPS server. */
-    static int portOf(@Nullable Object endpoints) {
-        return places(endpoints).getFirst().port();
-    }
-
     /** Of all addresses that it listens on. */
     @Descriptor("Shows the port of the REST API")
     public int port() {
-        return places.getFirst().port();
+        return server.port();
     }
 
     @Override
@@ -119,6 +81,7 @@ public final class Endpoint implements Invitations {
 
     /** Returns where other machines reach the server, which is at the preferred address if it listens on all. */
     private String place(InetAddress preferred) {
-        return (places.size() > 1 ? new Place(preferred.getHostAddress(), port()) : places.getFirst()).toString();
+        var host = server.host().isEmpty() ? preferred.getHostAddress() : server.host();
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port();
     }
 }

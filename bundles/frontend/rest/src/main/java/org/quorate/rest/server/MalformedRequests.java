@@ -7,12 +7,11 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.ws.rs.core.MediaType;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Component;
-import org.quorate.rest.response.ReasonPhrase;
+import org.quorate.rest.response.ErrorReply;
 
 /**
  * Replies with status 400 to a request whose query or chunks cannot be decoded. Jersey reads both before it calls any
@@ -27,7 +26,6 @@ import org.quorate.rest.response.ReasonPhrase;
         })
 public final class MalformedRequests implements Filter {
     private static final String MESSAGE = "the query or the body cannot be decoded; check its encoding";
-    private static final String REPLY = "{\"data\":null,\"message\":\"" + MESSAGE + "\"}";
 
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -40,10 +38,11 @@ public final class MalformedRequests implements Filter {
                 throw e;
             }
             response.reset();
-            request.setAttribute(ReasonPhrase.ATTRIBUTE, MESSAGE);
-            ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_BAD_REQUEST);
-            response.setContentType(MediaType.APPLICATION_JSON + ";charset=UTF-8");
-            response.getWriter().write(REPLY);
+            ErrorReply.send(
+                    (HttpServletRequest) request,
+                    (HttpServletResponse) response,
+                    HttpServletResponse.SC_BAD_REQUEST,
+                    MESSAGE);
         }
     }
 

@@ -15,11 +15,12 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.servlet.whiteboard.Preprocessor;
+import org.quorate.rest.response.ErrorReply;
 import org.quorate.tree.ClusterTree;
 
 /**
  * Replies with status 503 to API requests until the routes are ready, and while the node stops. Status 404 would tell clients such as Terraform that an object
- * was deleted. The reply is not JSON, which tells {@code pvesh} that the API has not seen the request and that it can be repeated.
+ * was deleted.
  */
 @Component(service = Preprocessor.class, immediate = true)
 public final class StartupGate implements Preprocessor {
@@ -48,11 +49,10 @@ public final class StartupGate implements Preprocessor {
             chain.doFilter(request, response);
             return;
         }
-        var reply = (HttpServletResponse) response;
-        reply.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-        reply.setHeader("Retry-After", "1");
-        reply.setHeader("Cache-Control", "no-store");
-        reply.setContentType("text/plain;charset=UTF-8");
-        reply.getWriter().write("the API is " + (stopping ? "stopping" : "starting") + "; send the request again\n");
+        ErrorReply.send(
+                (HttpServletRequest) request,
+                (HttpServletResponse) response,
+                HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+                "the API is " + (stopping ? "stopping" : "starting") + "; send the request again");
     }
 }

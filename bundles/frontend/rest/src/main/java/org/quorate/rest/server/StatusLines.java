@@ -1,36 +1,21 @@
 package org.quorate.rest.server;
 
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.eclipse.jetty.ee11.servlet.ServletContextRequest;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
-import org.osgi.service.component.annotations.Component;
 import org.quorate.rest.response.ReasonPhrase;
 
 /** Puts the {@link ReasonPhrase} of an error into the status line. The Servlet API cannot set it, so this uses Jetty's. */
-@Component(
-        service = Filter.class,
-        property = {
-            "osgi.http.whiteboard.filter.pattern=/*",
-            "osgi.http.whiteboard.filter.asyncSupported:Boolean=true",
-            "osgi.http.whiteboard.context.select=(osgi.http.whiteboard.context.name=*)"
-        })
-public final class StatusLines implements Filter {
+final class StatusLines implements HttpConfiguration.Customizer {
     @Override
-    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
-            throws IOException, ServletException {
-        var jetty = ServletContextRequest.getServletContextRequest(request);
-        jetty.addHttpStreamWrapper(stream -> new WithReason(stream, jetty));
-        chain.doFilter(request, response);
+    public Request customize(Request request, HttpFields.Mutable responseHeaders) {
+        request.addHttpStreamWrapper(stream -> new WithReason(stream, request));
+        return request;
     }
 
     private static final class WithReason extends HttpStream.Wrapper {
