@@ -70,8 +70,8 @@ public interface ClusterTree {
 
     /**
      * Returns a number that changes when the file is written or truncated, even if the bytes stay the same. Unlike the entry's version,
-     * it normally survives {@link #touch} and {@link #rename}. It is a hash that is valid on this node only: to rule out a collision,
-     * compare the content as well.
+     * it normally survives {@link #touch} and {@link #rename}. It is a hash that is valid on this node only, and it also changes when the file
+     * system is loaded again or merged. To detect a change of the bytes, compare the content.
      *
      * @throws TreeException if there is no such file
      */

@@ -1,14 +1,9 @@
 package org.quorate.events.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -21,8 +16,10 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.events.EventTypes;
 import org.quorate.events.Occurrence;
 import org.quorate.events.Severity;
+import org.quorate.events.observe.FileTracker;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeProblem;
 
@@ -31,7 +28,6 @@ import org.quorate.tree.TreeProblem;
 public final class ConfigObserver {
     private static final long POLL_SECONDS = 2;
     private static final String COROSYNC_CONF = "corosync.conf";
-    private static final Pattern VERSION = Pattern.compile("(?m)^\\s*config_version\\s*:\\s*(\\d+)");
     private static final List<String> FILES = List.of(
             COROSYNC_CONF,
             "datacenter.cfg",
@@ -61,7 +57,7 @@ public final class ConfigObserver {
     private volatile @Nullable ActiveConfiguration configuration;
 
     // Confined to the timer.
-    private final Map<String, Optional<Long>> stamps = new HashMap<>();
+    private final FileTracker contents = new FileTracker();
     private @Nullable Long version;
     private List<String> refused = List.of();
     private String storeProblem = "";
@@ -96,29 +92,12 @@ public final class ConfigObserver {
 
     private void pollFile(ClusterTree files, String path) {
         try {
-            var stamp = files.has(path)
-                    ? Optional.of(files.contentStamp(files.entry(path).inode()))
-                    : Optional.<Long>empty();
-            if (!stamps.getOrDefault(path, stamp).equals(stamp)) {
-                var what = Occurrence.of(
-                                EventTypes.CONFIG_COMMITTED,
-                                Severity.INFO,
-                                path + (stamp.isPresent() ? " was changed" : " was deleted"))
-                        .with("path", path);
-                log.record(
-                        path.equals(COROSYNC_CONF) && stamp.isPresent()
-                                ? withVersion(what, files.content(path))
-                                : what);
+            contents.observe(path, Optional.of(files.content(path))).ifPresent(log::record);
+        } catch (TreeException e) {
+            if (e.error() == TreeError.ENOENT) { // any other failure says nothing about the file
+                contents.observe(path, Optional.empty()).ifPresent(log::record);
             }
-            stamps.put(path, stamp);
-        } catch (TreeException _) {
-            // replaced meanwhile; the next poll sees the result
         }
-    }
-
-    private static Occurrence withVersion(Occurrence what, byte[] content) {
-        var match = VERSION.matcher(new String(content, UTF_8));
-        return match.find() ? what.with("version", match.group(1)) : what;
     }
 
     private void pollApplied(ActiveConfiguration active) {
