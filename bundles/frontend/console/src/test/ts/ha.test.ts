@@ -9,12 +9,13 @@ function status({
   state = 'started',
   arming = 'armed',
   fencing = 'device',
+  summary = 'armed (failed nodes are fenced)',
   master = 'n1 (active)',
 } = {}): StatusEntry[] {
   return [
     { type: 'quorum', quorate },
     { type: 'master', node: 'n1', status: master },
-    { type: 'fencing', 'armed-state': arming },
+    { type: 'fencing', 'armed-state': arming, status: summary },
     { type: 'lrm', node: 'n1', state: 'online', fencing },
     { type: 'lrm', node: 'n2', state: 'online', fencing: 'none' },
     { type: 'service', sid: 'ocf:web', node: 'n1', state, crm_state: 'started' },
@@ -28,6 +29,7 @@ test.for([
   [{ arming: 'disarming' }, 'warn', 'Do not interrupt'],
   [{ arming: 'disarmed', state: 'freeze' }, 'warn', 'is disarmed'],
   [{ fencing: 'none' }, 'warn', 'n1 cannot be fenced'],
+  [{ fencing: 'none', state: 'stopped', summary: 'unavailable (x)' }, 'warn', 'No node can be fenced'],
   [{ master: 'n1 (active): ha/rules.cfg: line 2: x' }, 'warn', 'reports a problem'],
 ] as const)('the verdict for %o is %s', ([options, tone, text]) => {
   const verdict = verdictOf(overviewOf(status(options), [WEB]));

@@ -170,7 +170,7 @@ function Nodes({ overview: { nodes, services, quorate } }: { overview: Overview 
 }
 
 function Content({ overview }: { overview: Overview }): VNode {
-  const { master, arming, resourceMode, problem, quorate } = overview;
+  const { master, fencing, resourceMode, problem, quorate } = overview;
   const verdict = verdictOf(overview);
   return (
     <>
@@ -179,7 +179,7 @@ function Content({ overview }: { overview: Overview }): VNode {
           <p>{verdict.text}</p>
           {quorate && problem && <p class="lines">{sentence(problem)}</p>}
         </Notice>
-        <Facts items={{ Master: master, Fencing: arming, 'Resource mode': resourceMode }} />
+        <Facts items={{ Master: master, Fencing: fencing, 'Resource mode': resourceMode }} />
         <Command text="ha-manager status" />
       </Section>
       <Resources overview={overview} />

@@ -33,6 +33,8 @@ export interface Overview {
   /** Empty until HA has been used. */
   master: string;
   arming: string;
+  /** Whether failed nodes are fenced, in words. */
+  fencing: string;
   resourceMode?: string;
   /** What keeps the master from applying the configuration. */
   problem: string;
@@ -76,6 +78,7 @@ export function overviewOf(status: StatusEntry[], resources: HaResource[]): Over
     quorate,
     master: master?.node ?? '',
     arming: fencing?.['armed-state'] ?? 'standby',
+    fencing: fencing?.status ?? 'standby',
     resourceMode: fencing?.resource_mode,
     problem: /^\S+ \(\w+\): (.*)$/s.exec(master?.status ?? '')?.[1] ?? '',
     nodes: status.filter((entry) => entry.type === 'lrm'),
@@ -115,6 +118,12 @@ export function verdictOf(overview: Overview): { tone: Tone; text: string } {
     return {
       tone: 'warn',
       text: troubled > 0 ? `${count(troubled, 'resource needs', 'resources need')} attention.` : 'HA reports a problem.',
+    };
+  }
+  if (overview.fencing.startsWith('unavailable') && nodes.length > 1) {
+    return {
+      tone: 'warn',
+      text: 'No node can be fenced, so resources are not recovered after a failure. Add a fence device, or configure a watchdog.',
     };
   }
   if (unfenced.length > 0) {

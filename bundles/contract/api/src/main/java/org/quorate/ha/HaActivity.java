@@ -30,7 +30,7 @@ public record HaActivity(
         return stale ? "stale" : move != null && move.live() ? "migrate" : word(service.state());
     }
 
-    /** Describes {@link #arming} for the operator. */
+    /** Describes {@link #arming} for the operator. Whether a node can be fenced is in {@link HaNode#fencing}. */
     public String describeArming() {
         var mode = disarmMode.map(HaActivity::word).orElse("");
         return word(arming)

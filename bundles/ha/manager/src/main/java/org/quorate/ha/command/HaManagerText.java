@@ -34,7 +34,9 @@ final class HaManagerText {
         var time = TIME.format(now);
         if (!status.master().isEmpty()) {
             line(text, "master " + status.master(), activity.stale() ? "stale" : "active, " + time, "");
-            text.append("fencing ").append(activity.describeArming()).append('\n');
+            text.append("fencing ")
+                    .append(FencingState.of(status, activity).text())
+                    .append('\n');
         }
         for (var node : status.nodes()) {
             var details = node.state() == HaNode.State.UNKNOWN && withoutHa.contains(node.name())
@@ -51,8 +53,10 @@ final class HaManagerText {
     }
 
     /** Returns the problems that concern no single service, for standard error. Each line of a file gets its own line. */
-    static String problems(HaStatus status) {
-        return Stream.of(status.problem().split("; (?=ha/[a-z]+\\.cfg: line |\\S+ takes no services, )", -1))
+    static String problems(HaStatus status, HaActivity activity) {
+        return Stream.concat(
+                        Stream.of(status.problem().split("; (?=ha/[a-z]+\\.cfg: line |\\S+ takes no services, )", -1)),
+                        Stream.of(FencingState.of(status, activity).warning()))
                 .filter(problem -> !problem.isEmpty())
                 .map(problem -> "warning: " + Table.printable(problem) + "\n")
                 .collect(Collectors.joining());
@@ -68,13 +72,18 @@ final class HaManagerText {
                 status.services().stream().anyMatch(service -> service.node().equals(node.name()));
         boolean watched = node.fencing() == HaNode.Fencing.WATCHDOG;
         boolean unusable = ("; " + status.problem()).contains("; " + node.name() + " takes no services, ");
-        var watchdog = node.fencing() == HaNode.Fencing.DEVICE
-                ? "fence device"
-                : activity.arming() == HaActivity.Arming.DISARMED
-                        ? "watchdog released"
-                        : watched
-                                ? "watchdog active"
-                                : unusable ? "watchdog unusable" : busy ? "no fencing" : "watchdog standby";
+        String watchdog;
+        if (node.fencing() == HaNode.Fencing.DEVICE) {
+            watchdog = "fence device";
+        } else if (activity.arming() == HaActivity.Arming.DISARMED) {
+            watchdog = "watchdog released";
+        } else if (watched) {
+            watchdog = busy ? "watchdog active" : "watchdog standby";
+        } else if (unusable) {
+            watchdog = "watchdog unusable";
+        } else { // nodes report their watchdogs only while HA is armed
+            watchdog = busy || activity.arming() == HaActivity.Arming.ARMED ? "no fencing" : "watchdog standby";
+        }
         return switch (node.state()) {
             case ONLINE -> (busy ? "active, " : "idle, ") + watchdog + ", " + time;
             case MAINTENANCE -> "maintenance mode, " + watchdog + ", " + time;

@@ -74,7 +74,7 @@ public final class HaStatusOperations extends HaProvider implements OperationPro
         all.add(HaStatusReply.QuorumItem.of(self, isQuorate()));
         if (!result.master().isEmpty()) {
             all.add(HaStatusReply.MasterItem.of(result, now));
-            all.add(HaStatusReply.FencingItem.of(result.master(), activity));
+            all.add(HaStatusReply.FencingItem.of(result, activity));
         }
         for (var node : result.nodes()) {
             all.add(HaStatusReply.NodeItem.of(node, HaStatusReply.timestamp(result, node.name(), now)));
@@ -98,12 +98,12 @@ public final class HaStatusOperations extends HaProvider implements OperationPro
         var withoutHa = demands.find(ClusterStatus.class)
                 .map(values -> NodeFeatures.membersWithout(values, "ha"))
                 .orElse(Set.of());
-        var text = HaManagerText.status(
-                result, ha().activity(), withoutHa, self, ZonedDateTime.now(ZoneId.systemDefault()));
+        var activity = ha().activity();
+        var text = HaManagerText.status(result, activity, withoutHa, self, ZonedDateTime.now(ZoneId.systemDefault()));
         return new ProgramResult(
                 ProgramResult.OK,
                 verbose ? text + "\n" + HaText.status(result) : text,
-                HaManagerText.problems(result),
+                HaManagerText.problems(result, activity),
                 Optional.of(result));
     }
 

@@ -59,13 +59,14 @@ public sealed interface HaStatusReply extends Reply {
             @JsonName("armed-state") String armedState,
             @JsonName("resource_mode") Optional<String> resourceMode)
             implements HaStatusReply {
-        static FencingItem of(String master, HaActivity activity) {
+        static FencingItem of(HaStatus status, HaActivity activity) {
+            var state = FencingState.of(status, activity);
             return new FencingItem(
                     "fencing",
                     "fencing",
-                    master,
-                    activity.describeArming(),
-                    lowerCase(activity.arming()),
+                    status.master(),
+                    state.text(),
+                    state.armedState(),
                     activity.disarmMode().map(HaStatusReply::lowerCase));
         }
     }

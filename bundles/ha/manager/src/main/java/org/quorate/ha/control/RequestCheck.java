@@ -61,7 +61,7 @@ final class RequestCheck {
         if (plan.disarm().isPresent()) {
             refusal = "HA is disarmed; run 'ha:arm' first";
         } else if (stored.isDisarmed()) { // suspended guests ignore a move
-            refusal = "HA is being armed; repeat the command when 'ha-manager status' shows 'fencing armed'";
+            refusal = "HA is being armed; repeat the command in a few seconds";
         } else if (refusal.isEmpty() && !movesStopped(request)) {
             refusal = Relocations.refusal(world, plan, request).orElse("");
         }

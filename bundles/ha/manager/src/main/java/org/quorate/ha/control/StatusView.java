@@ -156,13 +156,23 @@ record StatusView(
                     var name = node.getKey();
                     var present = plan.maintenance().contains(name) ? HaNode.State.MAINTENANCE : HaNode.State.ONLINE;
                     var absent = fenced.contains(name) ? HaNode.State.FENCE : HaNode.State.UNKNOWN;
-                    var withoutDevice = fences.end(name) > 0 ? HaNode.Fencing.WATCHDOG : HaNode.Fencing.NONE;
+                    var withoutDevice = hasWatchdog(name) ? HaNode.Fencing.WATCHDOG : HaNode.Fencing.NONE;
                     return new HaNode(
                             name,
                             node.getValue().isOnline() ? present : absent,
                             devices.contains(name) ? HaNode.Fencing.DEVICE : withoutDevice);
                 })
                 .toList();
+    }
+
+    /** An idle node arms its watchdog before it starts a service. */
+    private boolean hasWatchdog(String node) {
+        return fences.end(node) > 0
+                || ports.store()
+                        .node(node)
+                        .map(NodeDocument::startup)
+                        .filter(idle -> idle.lease() > 0 && idle.mayRun().isEmpty())
+                        .isPresent();
     }
 
     private HaService service(String id, Assignment assignment, StartGate gate, Set<String> withoutWatchdog) {

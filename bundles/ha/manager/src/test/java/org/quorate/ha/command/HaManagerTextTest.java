@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaNode;
 import org.quorate.ha.HaService;
@@ -61,9 +64,37 @@ class HaManagerTextTest {
     @Test
     void problemsOfTheFilesAreWarnings() {
         var status = new HaStatus("", List.of(), List.of(), "ha/rules.cfg: line 2: a; b; ha/rules.cfg: line 6: c");
-        assertThat(HaManagerText.problems(status))
+        assertThat(HaManagerText.problems(status, HaActivity.IDLE))
                 .isEqualTo("warning: ha/rules.cfg: line 2: a; b\nwarning: ha/rules.cfg: line 6: c\n");
-        assertThat(HaManagerText.problems(new HaStatus("n1", List.of(), List.of(), "")))
+        assertThat(HaManagerText.problems(new HaStatus("n1", List.of(), List.of(), ""), HaActivity.IDLE))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NONE     | NONE     | standby | unavailable (no node has a fence device or a usable watchdog) | no fencing       | no node can be fenced
+            NONE     | DEVICE   | armed   | incomplete (n1 cannot be fenced)                              | fence device     | n1 cannot be fenced
+            DEVICE   | NONE     | armed   | armed (failed nodes are fenced)                               | no fencing       |
+            WATCHDOG | WATCHDOG | armed   | armed (failed nodes are fenced)                               | watchdog standby |
+            """)
+    void fencingIsArmedOnlyIfTheNodesWithServicesCanBeFenced(
+            HaNode.Fencing busy,
+            HaNode.Fencing idle,
+            String state,
+            String text,
+            String idleText,
+            @Nullable String warning) {
+        var status = new HaStatus(
+                "n1",
+                List.of(new HaNode("n1", HaNode.State.ONLINE, busy), new HaNode("n2", HaNode.State.ONLINE, idle)),
+                List.of(new HaService("ocf:web", ServiceState.STARTED, "n1", RequestedState.STARTED, "")),
+                "");
+        var activity = new HaActivity(false, HaActivity.Arming.ARMED, Optional.empty(), Set.of(), Map.of());
+        assertThat(HaManagerText.status(status, activity, Set.of(), "n1", ZonedDateTime.parse("2026-05-04T10:00:00Z")))
+                .contains("\nfencing " + text + "\n", "lrm n2 (idle, " + idleText + ",");
+        assertThat(HaStatusReply.FencingItem.of(status, activity))
+                .isEqualTo(new HaStatusReply.FencingItem("fencing", "fencing", "n1", text, state, Optional.empty()));
+        assertThat(HaManagerText.problems(status, activity))
+                .matches(warning == null ? "" : "warning: " + warning + ".*ha/fence.cfg.*\n");
     }
 }

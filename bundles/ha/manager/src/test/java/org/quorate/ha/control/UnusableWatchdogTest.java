@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ha.HaNode;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.control.TestCluster.Fencing;
 import org.quorate.ha.manager.Request;
@@ -27,6 +28,10 @@ class UnusableWatchdogTest {
         node.startProcess();
     }
 
+    private HaNode.Fencing fencingOfN3() {
+        return cluster.node(1).controller.status().nodes().getLast().fencing();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"timeout", "start", "feed"})
     void itsServicesGoElsewhereUntilTheWatchdogWorks(String fault) {
@@ -39,6 +44,7 @@ class UnusableWatchdogTest {
         }
         assertThat(cluster.hosts("test:3")).containsExactly("n1");
         assertThat(cluster.node(3).armed).isFalse();
+        assertThat(fencingOfN3()).isEqualTo(HaNode.Fencing.NONE);
         assertThatThrownBy(() -> cluster.node(1).controller.check(new Request.Relocate("test:1", "n3", false)))
                 .hasMessage("test:1 cannot go to n3: the watchdog of n3 is unusable: " + fault + " failed");
 
@@ -46,6 +52,7 @@ class UnusableWatchdogTest {
         cluster.run(40);
         assertThat(cluster.node(1).controller.status().problem()).isEmpty();
         assertThat(cluster.node(3).armed).as("armed without a service").isFalse();
+        assertThat(fencingOfN3()).isEqualTo(HaNode.Fencing.WATCHDOG);
         cluster.add("test:4");
         cluster.run(20);
         assertThat(cluster.hosts("test:4")).containsExactly("n3");
