@@ -26,6 +26,9 @@ public final class UserConfig {
     /** The superuser, which exists without an entry. */
     public static final String ROOT = "root@pam";
 
+    /** Takes the place of the user in logs, tasks and fencing records for what the cluster does by itself. It has no realm, so no user has it. */
+    public static final String AUTOMATIC = "automatic";
+
     /** Prefix that distinguishes a group from a user or token. */
     public static final String GROUP = "@";
 

@@ -3,7 +3,7 @@
  * is stored in the cluster file system, with the file names and formats of Proxmox VE.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.access;
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.quorate.access.UserConfig;
 
 /**
  * Describes what happened. The {@link EventLog} adds where and when.
@@ -70,9 +71,10 @@ public record Occurrence(
         return new Occurrence(type, severity, message, actor, reason, cause, extended);
     }
 
-    /** Returns a copy with an actor. */
+    /** Returns a copy with an actor, or without one for {@link UserConfig#AUTOMATIC}. */
     public Occurrence withActor(String actor) {
-        return new Occurrence(type, severity, message, actor, reason, cause, data);
+        return new Occurrence(
+                type, severity, message, actor.equals(UserConfig.AUTOMATIC) ? "" : actor, reason, cause, data);
     }
 
     /** Returns a copy with a reason. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.UserConfig;
 import org.quorate.events.EventLog;
 import org.quorate.events.EventTypes;
 import org.quorate.events.Occurrence;
@@ -54,6 +55,11 @@ final class FenceEvents {
                 .withActor(request.user())
                 .with("target", request.node())
                 .with("action", word(request.action()));
+    }
+
+    /** Describes for the log who has caused an action. */
+    static String origin(String user) {
+        return user.equals(UserConfig.AUTOMATIC) ? "automatic" : "requested by " + user;
     }
 
     private static String word(Enum<?> value) {

@@ -27,6 +27,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.access.UserConfig;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.fence.FenceAction;
@@ -247,7 +248,7 @@ public final class FenceService implements Fencing {
 
     private void tell(Level level, String message) {
         LOG.log(level, "fence: {0}", message);
-        log(level == Level.ERROR ? ClusterLog.ERROR : ClusterLog.INFO, "root@pam", message);
+        log(level == Level.ERROR ? ClusterLog.ERROR : ClusterLog.INFO, UserConfig.AUTOMATIC, message);
     }
 
     private void log(int priority, String user, String message) {
@@ -337,7 +338,7 @@ public final class FenceService implements Fencing {
         var message = request.node() + " " + word(request.action()) + " " + reason
                 + ", outcome unknown: a device may have switched the node. Run 'fence:check " + request.node()
                 + "', and repeat the command if needed";
-        LOG.log(Level.ERROR, "fence: {0} (requested by {1})", message, request.user());
+        LOG.log(Level.ERROR, "fence: {0} ({1})", message, FenceEvents.origin(request.user()));
         log(ClusterLog.ERROR, request.user(), message);
     }
 
@@ -360,7 +361,7 @@ public final class FenceService implements Fencing {
         };
         var message = proof.node() + " " + word(proof.action()) + ", " + how;
         events.confirmed(proof, started, message);
-        LOG.log(Level.WARNING, "fence: {0}, requested by {1}", message, proof.user());
+        LOG.log(Level.WARNING, "fence: {0}, {1}", message, FenceEvents.origin(proof.user()));
         log(ClusterLog.INFO, proof.user(), message);
         try {
             proofs.write(proof);

@@ -52,7 +52,7 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
             if (bulk.startable(false, id -> !boot.isSettled(id), _ -> {}).isEmpty()) {
                 boot.finish();
             } else {
-                bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.ROOT, log -> {
+                bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.AUTOMATIC, log -> {
                     try {
                         startGuests(log);
                     } finally {

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.UserConfig;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceEvidence;
 import org.quorate.fence.FenceOutcome;
@@ -25,7 +26,7 @@ import org.quorate.threads.Supervised;
  * Connects the HA logic to the fencing service, which may be replaced at any time. Each attempt runs on a virtual thread. Thread safe.
  */
 final class FenceDevices implements Ports.Devices {
-    private static final String USER = "root@pam";
+    private static final String USER = UserConfig.AUTOMATIC;
 
     /** A device that does not report the power state within this time does not delay the fencing. */
     private static final long STATUS_SECONDS = 5;

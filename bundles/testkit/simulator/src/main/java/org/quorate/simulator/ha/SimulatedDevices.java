@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.quorate.access.UserConfig;
 import org.quorate.fence.FenceAction;
 import org.quorate.fence.FenceRequest;
 import org.quorate.fence.sequence.Permit;
@@ -92,7 +93,7 @@ record SimulatedDevices(HaWorld world, NodeProcess process) implements Ports.Dev
     Optional<String> refusal(Machine victim) {
         var partition = process.member.partition();
         return Permit.refusal(
-                new FenceRequest(victim.name, FenceAction.OFF, "root@pam", false),
+                new FenceRequest(victim.name, FenceAction.OFF, UserConfig.AUTOMATIC, false),
                 partition.quorate(),
                 victim == process.machine,
                 partition.nodes().stream().anyMatch(node -> node.id() == victim.id && node.member()));
