@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(OrderAnnotation.class)
 class NotificationsTest {
     private static final String SETTINGS = "plugin settings set quorate.notifications ";
-    private static final String INCIDENT = "n3 was fenced; failover from n3";
+    private static final String INCIDENT = "; n3 was fenced";
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
     private static final List<AutoCloseable> STARTED = new ArrayList<>();
 
@@ -189,7 +189,18 @@ class NotificationsTest {
         Files.createFile(directory.resolve("busy"));
         cluster.kill(3);
 
-        Await.match(INCIDENT, CALLS::toString);
+        Await.match("ocf:a runs on n. again, after \\d+ s" + INCIDENT, CALLS::toString);
+        assertThat(cluster.shell(1, "timeline --type fence").output())
+                .contains("fence.confirmed")
+                .doesNotContain("root@pam");
+        assertThat(cluster.shell(1, "fence:history").output())
+                .contains("automatic")
+                .doesNotContain("root@pam");
+        assertThat(Files.readAllLines(cluster.file(1, ".clusterlog")))
+                .filteredOn(line -> line.contains("by pdu"))
+                .singleElement()
+                .asString()
+                .contains("automatic");
         cluster.shell(1, "ha:remove ocf:a");
         cluster.restart(3); // without the REST API
         Await.match(
@@ -221,12 +232,12 @@ class NotificationsTest {
         assertThat(cluster.pvecm(survivor, "expected", "2").exitCode()).isZero();
         Await.match(
                 INCIDENT
-                        + ".*member.lost.*-> fence.started.*-> fence.confirmed.*-> ha.recovered.*-> service.started.*nodes on n3: the node is offline",
+                        + ".*\nocf:a runs on n. again, after \\d+ s.\nn3 was fenced automatically.*member.lost.*-> fence.started.*-> fence.confirmed.*-> ha.recovered.*-> service.started.*nodes on n3: the node is offline",
                 NotificationsTest::inbox);
 
         Files.writeString(cluster.file(survivor, "notifications.cfg"), "\ngotify: phone\n", StandardOpenOption.APPEND);
         ok(survivor, SETTINGS + "finding.seconds=0");
-        Await.match("New findings.*gotify is not supported", NotificationsTest::inbox);
+        Await.match("gotify is not supported.*for all current findings", NotificationsTest::inbox);
         assertThat(List.of(inbox(), CALLS.toString()))
                 .allSatisfy(all -> assertThat(all).containsOnlyOnce(INCIDENT).containsOnlyOnce("quorum lost on"));
     }

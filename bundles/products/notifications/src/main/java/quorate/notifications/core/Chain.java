@@ -2,6 +2,7 @@ package quorate.notifications.core;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -29,13 +30,22 @@ public final class Chain {
         return known;
     }
 
-    void add(Timeline.Entry effect, Map<String, Timeline.Entry> known) {
-        var missing = new LinkedHashSet<Timeline.Entry>();
+    /** Returns an event after its known causes. */
+    static List<Timeline.Entry> causes(Timeline.Entry effect, Map<String, Timeline.Entry> known) {
+        var found = new LinkedHashSet<Timeline.Entry>();
         var next = effect;
-        while (next != null && !contains(next.event().id()) && missing.add(next)) {
+        while (next != null && found.add(next)) {
             next = known.get(next.event().what().cause());
         }
-        missing.reversed().forEach(this::append);
+        return List.copyOf(found.reversed());
+    }
+
+    void add(Timeline.Entry effect, Map<String, Timeline.Entry> known) {
+        causes(effect, known).reversed().stream()
+                .takeWhile(entry -> !contains(entry.event().id()))
+                .toList()
+                .reversed()
+                .forEach(this::append);
     }
 
     private void append(Timeline.Entry entry) {
@@ -45,7 +55,7 @@ public final class Chain {
         var line = Excerpt.time(entry.time().toEpochMilli()) + (depth == 0 ? "  " : "  ".repeat(depth) + "-> ")
                 + event.type() + " on " + event.node() + ": " + what.message()
                 + (what.reason().isEmpty() ? "" : " (" + what.reason() + ")")
-                + (what.actor().isEmpty() ? "" : ", as " + what.actor());
+                + (what.actor().isEmpty() ? "" : ", requested by " + what.actor());
         if (lines.add(line)) {
             depths.put(event.id(), depth);
         }

@@ -27,6 +27,14 @@ public final class Excerpt {
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
+    /** Returns a duration such as {@code 38 s} or {@code 4 min 5 s}. */
+    static String duration(long millis) {
+        long seconds = Math.max(1, (millis + 500) / 1000);
+        return seconds < 120
+                ? seconds + " s"
+                : seconds / 60 + " min" + (seconds % 60 == 0 ? "" : " " + seconds % 60 + " s");
+    }
+
     /** Adds a line, and returns whether it has fit. */
     boolean add(String line) {
         if (text.length() >= MAX_CHARS) {

@@ -5,10 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.events.Event;
+import org.quorate.events.EventTypes;
 import org.quorate.events.Timeline;
 
 /** Groups events into incidents, and closes each incident when it has become quiet. */
@@ -24,6 +28,17 @@ final class Incidents {
     /** The latest time of each recurring fact, by its headline. There are at most two for a node. */
     private final Map<String, Long> recurring = new TreeMap<>();
 
+    /** The services that were still starting when their incident was reported. */
+    private final Recoveries awaited = new Recoveries();
+
+    /**
+     * The message about an incident.
+     *
+     * @param recovered whether it begins with the news that all its services run again
+     * @param running the services that run again
+     */
+    record Report(Notification message, boolean recovered, List<String> running) {}
+
     private static final class Incident {
         String firstEvent = "";
         long time;
@@ -33,6 +48,27 @@ final class Incidents {
         final Set<String> services = new LinkedHashSet<>();
         final Set<Topic> topics = new LinkedHashSet<>();
         final Chain chain = new Chain();
+        final Recoveries recoveries = new Recoveries();
+
+        /** The statement of each headline that has one. */
+        final Map<String, String> statements = new LinkedHashMap<>();
+
+        /** The outcome for the services replaces the headlines that announce only their move or their error. */
+        Report report() {
+            var summary = recoveries.summary();
+            var others = summary.isEmpty() || statements.isEmpty() ? headlines : statements.keySet();
+            var title = Stream.concat(
+                            summary.stream(),
+                            others.stream().filter(line -> summary.isEmpty() || !line.endsWith("error state")))
+                    .collect(Collectors.joining("; "));
+            var opening = new Excerpt();
+            statements.values().stream().flatMap(String::lines).forEach(opening::add);
+            var outcome = recoveries.lines() + opening;
+            return new Report(
+                    Notification.of(firstEvent, time, title, (outcome.isEmpty() ? "" : outcome + "\n") + chain, topics),
+                    recoveries.areAllRunning(),
+                    recoveries.running());
+        }
     }
 
     /** Returns whether any of the events mattered. */
@@ -40,15 +76,31 @@ final class Incidents {
         var known = Chain.index(timeline);
         boolean mattered = false;
         for (var entry : timeline.entries()) {
-            var trigger = Trigger.of(entry.event());
+            var trigger = Optional.ofNullable(Trigger.of(entry.event()))
+                    .or(() -> sequel(entry))
+                    .orElse(null);
             var incident = trigger == null ? withService(entry.event()) : triggered(trigger, entry, now);
             if (incident != null) {
                 incident.chain.add(entry, known);
+                awaited.handOver(
+                        entry.event().what().text("service"),
+                        incident.recoveries,
+                        entry.time().toEpochMilli());
+                incident.recoveries.add(entry, known);
                 incident.changed = now;
             }
             mattered |= trigger != null || incident != null;
         }
         return mattered;
+    }
+
+    /** Reports how the start of a service has ended, if the last message could not. */
+    private Optional<Trigger> sequel(Timeline.Entry entry) {
+        var event = entry.event();
+        return awaited.origin(event.what().text("service"), entry.time().toEpochMilli())
+                .filter(_ -> event.type().equals(EventTypes.SERVICE_STARTED)
+                        || event.type().equals(EventTypes.SERVICE_FAILED))
+                .map(Trigger::failover);
     }
 
     /** Returns the open incident that has moved the service of an event. */
@@ -74,7 +126,12 @@ final class Incidents {
             incident.time = time;
             incident.opened = now;
         }
+        incident.headlines.remove(trigger.supersedes());
+        incident.statements.remove(trigger.supersedes());
         incident.headlines.add(trigger.headline());
+        if (!trigger.statement().isEmpty()) {
+            incident.statements.put(trigger.headline(), trigger.statement());
+        }
         incident.topics.add(trigger.topic());
         incident.services.add(entry.event().what().text("service"));
         return incident;
@@ -92,20 +149,15 @@ final class Incidents {
         return open.isEmpty();
     }
 
-    /** Removes and returns the incidents that are due. */
-    List<Notification> close(Policy policy, long now) {
+    /** Removes and returns the incidents that are due. One whose services are starting is not quiet. */
+    List<Report> close(Policy policy, long now) {
         var due = open.values().stream()
-                .filter(incident -> Policy.elapsed(policy.settle(), incident.changed, now)
-                        || Policy.elapsed(MAX_SETTLES * policy.settle(), incident.opened, now))
+                .filter(incident ->
+                        (Policy.elapsed(policy.settle(), incident.changed, now) && !incident.recoveries.isStarting())
+                                || Policy.elapsed(MAX_SETTLES * policy.settle(), incident.opened, now))
                 .toList();
         open.values().removeAll(due);
-        return due.stream()
-                .map(incident -> Notification.of(
-                        incident.firstEvent,
-                        incident.time,
-                        String.join("; ", incident.headlines),
-                        incident.chain.toString(),
-                        incident.topics))
-                .toList();
+        due.forEach(incident -> awaited.await(incident.recoveries, now));
+        return due.stream().map(Incident::report).toList();
     }
 }

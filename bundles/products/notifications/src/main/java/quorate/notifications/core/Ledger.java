@@ -28,6 +28,9 @@ public final class Ledger {
     /** Keeps the ledger well below the size limit of a file. */
     private static final int MAX_QUEUED_CHARS = 150_000;
 
+    /** Leaves room in a title for the incident. */
+    private static final int MAX_FINDING_CHARS = 90;
+
     private static final long CURSOR_INTERVAL = Duration.ofHours(1).toMillis();
 
     private String cursor = "";
@@ -63,20 +66,35 @@ public final class Ledger {
 
     /** Removes and returns what is to be reported now. New findings become part of an incident, if there is one. */
     public List<Notification> takeDue(Policy policy, long now) {
-        var due = new ArrayList<>(incidents.close(policy, now));
-        if (!due.isEmpty()) {
-            findings.take(now).ifPresent(extra -> due.set(0, joined(due.getFirst(), extra)));
+        var reports = incidents.close(policy, now);
+        var due =
+                new ArrayList<>(reports.stream().map(Incidents.Report::message).toList());
+        if (!reports.isEmpty()) {
+            var running = reports.stream()
+                    .flatMap(report -> report.running().stream())
+                    .toList();
+            findings.take(running).ifPresent(extra -> due.set(0, joined(reports.getFirst(), extra)));
         } else if (incidents.isEmpty() && findings.isDue(policy, now)) {
-            findings.take(now).ifPresent(due::add);
+            findings.take(List.of()).ifPresent(news -> due.add(news.message(now)));
         }
         return due;
     }
 
-    private static Notification joined(Notification incident, Notification extra) {
-        var topics = Stream.concat(incident.topics().stream(), extra.topics().stream())
-                .toList();
+    /** The title also names a critical finding, and begins with it if the incident itself has ended well. */
+    private static Notification joined(Incidents.Report report, Findings.News extra) {
+        var incident = report.message();
+        var title = extra.critical()
+                .map(worst -> report.recovered()
+                        ? Excerpt.oneLine(worst, MAX_FINDING_CHARS) + "; " + incident.title()
+                        : incident.title() + "; " + worst)
+                .orElse(incident.title());
         return Notification.of(
-                incident.id(), incident.time(), incident.title(), incident.text() + "\n" + extra.text(), topics);
+                incident.id(),
+                incident.time(),
+                title,
+                incident.text() + "\nNew findings of 'quorate doctor':\n" + extra.lines(),
+                Stream.concat(incident.topics().stream(), extra.topics().stream())
+                        .toList());
     }
 
     /** Queues a message for targets. */

@@ -23,6 +23,7 @@ public final class QuorumWatch {
     private boolean wasQuorate;
     private boolean inOutage;
     private long began;
+    private long ended;
     private String unreported = "";
     private Set<String> covered = Set.of();
 
@@ -35,22 +36,25 @@ public final class QuorumWatch {
      */
     public record Claim(String unreported, boolean known, Set<String> covered) {}
 
-    /** A loss of quorum to report; {@code atStart} if this node has not yet had quorum. */
-    public record Outage(long began, List<String> nodes, boolean atStart, boolean over) {
+    /** A loss of quorum to report; {@code atStart} if this node has not yet had quorum. It has {@code ended} only if it is {@code over}. */
+    public record Outage(long began, long ended, List<String> nodes, boolean atStart, boolean over) {
         /** Returns the message, which ends with the details. */
         public Notification message(String details) {
             var names = String.join(", ", nodes);
             var title = (atStart ? "no quorum after the start of " : "quorum lost on ")
                     + names
                     + (over ? ", and regained" : "");
-            var state = over
-                    ? "Quorum has returned."
-                    : "The cluster file system is read-only there. Run 'quorate doctor' on " + nodes.getFirst() + ".";
+            var outcome = over
+                    ? "Quorum has returned on " + names + ", after " + Excerpt.duration(ended - began)
+                            + ". It was lost at " + Excerpt.time(began) + ".\n"
+                    : "No quorum on " + names + " since " + Excerpt.time(began)
+                            + ".\nThe cluster file system is read-only there, and no guest or service can start. Run 'quorate doctor' on "
+                            + nodes.getFirst() + ".\n";
             return Notification.of(
                     names + " " + began,
                     began,
                     title,
-                    "No quorum on " + names + " since " + Excerpt.time(began) + ".\n" + state + "\n" + details,
+                    outcome + details,
                     nodes.stream()
                             .map(name -> new Topic("quorum", Severity.ERROR, name, ""))
                             .toList());
@@ -77,6 +81,9 @@ public final class QuorumWatch {
                         .anyMatch(peer -> peer.covered().contains(unreported) || (peer.known() && !quorate))) {
             unreported = "";
         }
+        if (quorate && inOutage) {
+            ended = now;
+        }
         inOutage = !quorate;
         wasQuorate |= quorate;
         var losses = new TreeMap<>(Map.of(node, unreported));
@@ -89,7 +96,7 @@ public final class QuorumWatch {
         }
         covered = Set.copyOf(losses.values());
         unreported = "";
-        return Optional.of(new Outage(began, List.copyOf(losses.keySet()), !wasQuorate, quorate));
+        return Optional.of(new Outage(began, ended, List.copyOf(losses.keySet()), !wasQuorate, quorate));
     }
 
     /** Returns what the other nodes must know. */

@@ -63,7 +63,7 @@ public final class QuorumNotifier {
         if (outage.isEmpty()) {
             return _ -> List.of();
         }
-        var votes = "Votes: " + tally.totalVotes() + " of " + tally.highestExpected() + ", " + tally.quorum()
+        var votes = "Votes now: " + tally.totalVotes() + " of " + tally.highestExpected() + ", " + tally.quorum()
                 + " needed.\n\n";
         var message = outage.get().message(votes + causes(outage.get().began()));
         return _ -> List.of(message);
@@ -88,6 +88,7 @@ public final class QuorumNotifier {
                 EventTypes.QUORUM_LOST,
                 EventTypes.QUORUM_GAINED,
                 EventTypes.MEMBER_LOST,
+                EventTypes.MEMBER_JOINED,
                 EventTypes.MEMBER_QUARANTINED,
                 "watchdog");
         var query = new EventQuery(

@@ -1,6 +1,7 @@
 package quorate.notifications.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.health.Severity.CRITICAL;
 import static org.quorate.health.Severity.WARNING;
 
 import com.google.gson.Gson;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.access.UserConfig;
 import org.quorate.events.Event;
 import org.quorate.events.EventCursor;
 import org.quorate.events.Occurrence;
@@ -95,9 +97,12 @@ class LedgerTest {
         record(what("service.started", "service", "vm:2"));
 
         assertThat(run(1000)).singleElement().satisfies(message -> {
-            assertThat(message.title()).isEqualTo("n3 was fenced; failover from n3");
+            assertThat(message.title()).isEqualTo("vm:1 runs on n1 again, after 70 s; n3 was fenced");
             assertThat(message.topics()).extracting(Topic::type).containsExactly("fencing", "failover", "health");
             assertThat(message.text()).isEqualTo("""
+                    vm:1 runs on n1 again, after 70 s.
+                    n3 was fenced automatically.
+
                     Chain of causes:
                     1970-01-01T00:00:00Z  member.lost on n1: n3
                     1970-01-01T00:01:00Z  -> fence.confirmed on n1: n3
@@ -109,6 +114,110 @@ class LedgerTest {
                       Remedy: fix it
                     """);
         });
+    }
+
+    private void recover(String service) {
+        record(what("ha.recovered", "service", service)
+                .with("from", "n3")
+                .with("to", "n1")
+                .with("duration_ms", 5000L));
+    }
+
+    private void findCritical(List<String> nodes, String message) {
+        findings.add(new ClusterFinding("check", nodes, Finding.ofNode(CRITICAL, message, "fix it"), false));
+    }
+
+    @Test
+    void theTitleNamesTheWorstOutcome() {
+        List.of("vm:1", "vm:2", "vm:3").forEach(this::recover);
+        run(3);
+        record(what("service.started", "service", "vm:1"));
+        run(4);
+        record(what("service.started", "service", "vm:2"));
+        record(what("service.started", "service", "vm:3"));
+        assertThat(run(100))
+                .extracting(Notification::title)
+                .containsExactly("3 services run again, after 12 s; failover from n3");
+
+        List.of("vm:1", "vm:2").forEach(this::recover);
+        record(what("service.started", "service", "vm:1"));
+        record(what("service.failed", "service", "vm:2").withReason("no disk"));
+        record(what("service.stopped", "service", "vm:2"));
+        assertThat(run(100)).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("vm:2 has failed on n1; failover from n3");
+            assertThat(message.text())
+                    .startsWith("vm:2 has failed on n1: no disk\nvm:1 runs on n1 again, after 5 s.\n");
+        });
+    }
+
+    @Test
+    void aSlowStartDelaysTheMessageAndAVerySlowOneGetsASecond() {
+        recover("vm:1");
+        assertThat(run(40)).isEmpty();
+        record(what("service.started", "service", "vm:1"));
+        assertThat(run(100))
+                .extracting(Notification::title)
+                .containsExactly("vm:1 runs on n1 again, after 45 s; failover from n3");
+
+        recover("vm:1");
+        assertThat(run(200))
+                .extracting(Notification::title)
+                .containsExactly("vm:1 is still starting on n1; failover from n3");
+        record(what("service.started", "service", "vm:1"));
+        assertThat(run(100))
+                .extracting(Notification::title)
+                .containsExactly("vm:1 runs on n1 again, after 3 min 25 s; failover from n3");
+        record(what("service.started", "service", "vm:1"));
+        assertThat(run(100)).isEmpty();
+    }
+
+    @Test
+    void theTitleNamesTheWorstFinding() {
+        find("n1", "the clock is off");
+        findCritical(List.of("n2"), "the disk is full");
+        assertThat(run(200)).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("check on n2: the disk is full (and 1 more)");
+            assertThat(message.text()).startsWith("CRITICAL check on n2: the disk is full\n");
+        });
+
+        offline.add("n3");
+        findCritical(List.of("n3"), "the node is offline");
+        findCritical(List.of(), "service vm:1 waits until n3 is fenced");
+        findCritical(List.of(), "service vm:2 is not running");
+        recover("vm:1");
+        record(what("service.started", "service", "vm:1"));
+        assertThat(run(30)).singleElement().satisfies(message -> {
+            assertThat(message.title())
+                    .isEqualTo(
+                            "check: service vm:2 is not running; vm:1 runs on n1 again, after 5 s; failover from n3");
+            assertThat(message.text()).contains("the node is offline").doesNotContain("waits until");
+        });
+    }
+
+    @Test
+    void aFailureToFenceGivesTheRemedyUnlessFencingSucceeds() {
+        record(what("fence.failed", "target", "n3").withReason("pdu: timeout").withActor(UserConfig.AUTOMATIC));
+        assertThat(run(100).getFirst().text())
+                .startsWith("n3 could not be fenced, so HA cannot recover its services: pdu: timeout\n")
+                .contains("'quorate fence ack n3'")
+                .doesNotContain("requested by");
+
+        record(what("fence.failed", "target", "n2"));
+        record(what("fence.confirmed", "target", "n2").withActor("ann@pve"));
+        assertThat(run(100)).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("n2 was fenced");
+            assertThat(message.text()).startsWith("n2 was fenced at the request of ann@pve.\n\n");
+        });
+    }
+
+    @Test
+    void anIncidentThatAnOlderLeaderHasStoredIsReported() {
+        var stored = new Gson().fromJson("""
+        {"incidents": {"open": {"node n3": {"firstEvent": "e", "headlines": ["n3 was fenced"], "services": [],
+         "topics": [{"type": "fencing", "severity": "ERROR", "hostname": "n3", "job": ""}]}}}}""", Ledger.class);
+        assertThat(stored.takeDue(POLICY, 60_000))
+                .extracting(Notification::title)
+                .containsExactly("n3 was fenced");
     }
 
     @Test

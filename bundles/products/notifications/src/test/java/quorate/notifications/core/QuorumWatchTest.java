@@ -23,7 +23,10 @@ class QuorumWatchTest {
         assertThat(at(200, true, Map.of())).isEmpty();
         assertThat(at(400, false, Map.of())).isEmpty();
         assertThat(at(402, true, Map.of())).isEmpty();
-        assertThat(at(415, true, Map.of())).contains("quorum lost on n2, and regained");
+        var message =
+                watch.observe(true, Map.of(), POLICY, 415_000).orElseThrow().message("");
+        assertThat(message.title()).isEqualTo("quorum lost on n2, and regained");
+        assertThat(message.text()).startsWith("Quorum has returned on n2, after 2 s.");
     }
 
     @Test
