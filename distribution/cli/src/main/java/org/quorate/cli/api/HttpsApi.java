@@ -138,7 +138,7 @@ final class HttpsApi {
             }
         } catch (ConnectException _) {
             throw new NotReadyException("nothing listens at " + access.address()
-                    + "; after 'systemctl stop pveproxy' or rest:stop, start the API again");
+                    + "; after 'systemctl stop pveproxy' or 'quorate rest stop', start the API again");
         } catch (SSLHandshakeException e) {
             throw new NotReadyException(access.address() + ": " + e.getMessage());
         } catch (IOException | GeneralSecurityException e) {

@@ -336,7 +336,7 @@ public final class FenceService implements Fencing {
 
     private void logUnknownOutcome(FenceRequest request, String reason) {
         var message = request.node() + " " + word(request.action()) + " " + reason
-                + ", outcome unknown: a device may have switched the node. Run 'fence:check " + request.node()
+                + ", outcome unknown: a device may have switched the node. Run 'quorate fence check " + request.node()
                 + "', and repeat the command if needed";
         LOG.log(Level.ERROR, "fence: {0} ({1})", message, FenceEvents.origin(request.user()));
         log(ClusterLog.ERROR, request.user(), message);

@@ -49,7 +49,7 @@ final class RequestCheck {
     private Assignment requireService(String service) throws HaRefusedException {
         var assignment = plan.services().get(service);
         if (assignment == null) {
-            throw new HaRefusedException("there is no service " + service + "; 'ha:status' lists them");
+            throw new HaRefusedException("there is no service " + service + "; 'quorate ha status' lists them");
         }
         return assignment;
     }
@@ -59,7 +59,7 @@ final class RequestCheck {
         var assignment = requireService(request.service());
         var refusal = guestRefusal(request, assignment);
         if (plan.disarm().isPresent()) {
-            refusal = "HA is disarmed; run 'ha:arm' first";
+            refusal = "HA is disarmed; run 'quorate ha arm' first";
         } else if (stored.isDisarmed()) { // suspended guests ignore a move
             refusal = "HA is being armed; repeat the command in a few seconds";
         } else if (refusal.isEmpty() && !movesStopped(request)) {
@@ -110,7 +110,7 @@ final class RequestCheck {
             return;
         }
         if (disarmed) {
-            throw new HaRefusedException("HA is already disarmed; to change the mode, run 'ha:arm' first");
+            throw new HaRefusedException("HA is already disarmed; to change the mode, run 'quorate ha arm' first");
         }
         if (world.resources().isEmpty()) {
             throw new HaRefusedException("HA has no services, so no watchdog is armed and no node is fenced");

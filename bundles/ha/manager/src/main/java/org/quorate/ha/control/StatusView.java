@@ -71,7 +71,7 @@ record StatusView(
         }
         return plan.disarm().isEmpty()
                 ? gate.hold()
-                : "HA is " + activity().describeArming() + "; run 'ha:arm' to resume it";
+                : "HA is " + activity().describeArming() + "; run 'quorate ha arm' to resume it";
     }
 
     HaActivity activity() {

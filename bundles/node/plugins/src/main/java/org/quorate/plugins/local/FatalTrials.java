@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.osgi.framework.Bundle;
 import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.plugin.PluginException;
+import org.quorate.plugins.local.jar.PluginJar;
 import org.quorate.support.DurableFiles;
 
 /**
