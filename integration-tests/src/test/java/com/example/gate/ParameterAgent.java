@@ -46,6 +46,9 @@ public final class ParameterAgent implements FenceAgent {
 
     @Override
     public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
+        if ("down".equals(parameters.get("address"))) {
+            return new AgentAnswer.Failed("the BMC is down");
+        }
         return Stream.concat(
                         needed.stream()
                                 .filter(name -> !parameters.containsKey(name))

@@ -25,6 +25,22 @@ abstract class BuiltInFaultMatrix extends FaultMatrix {
     /** The node refuses any replacement of these. */
     private static final Set<String> FIXED = Set.of("org.quorate.plugins", "org.quorate.node.runtime");
 
+    /** No component of these is activated, because the nodes use another engine. */
+    private static final Set<String> UNUSED_ENGINES = Set.of("org.quorate.group.corosync", "org.quorate.group.local");
+
+    /** The gate accepts a fault in the calls of these, and all functions must work nevertheless. */
+    private static final Set<String> NOT_CALLED = Set.of(
+            "org.quorate.access.ldap", // no realm has its type
+            "org.quorate.transport.udp", // the ring uses knet
+            "org.quorate.transport.udpu",
+            "org.quorate.bench", // has only Gogo commands
+            "org.quorate.conditions", // its components have no public method
+            "org.quorate.fence.exec");
+
+    /** A failure of these is a fatal error of the node, which then starts with the previous version. */
+    private static final Set<String> VITAL =
+            Set.of("org.quorate.quorum", "org.quorate.compression.lz4", "org.quorate.compression.zstd");
+
     private final int part;
 
     BuiltInFaultMatrix(int part) {
@@ -77,6 +93,12 @@ abstract class BuiltInFaultMatrix extends FaultMatrix {
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("cases")
     void aFaultyReplacementIsRolledBackOnTheFirstNode(String name, BundleFault fault, Path original) throws Exception {
-        assertThat(isRefused(name, original, fault)).isTrue();
+        boolean inCall = fault == BundleFault.THROWING_CALL || fault == BundleFault.HANG;
+        boolean harmless = (inCall && NOT_CALLED.contains(name))
+                || (fault != BundleFault.UNLOADABLE_CLASS && UNUSED_ENGINES.contains(name));
+        assertThat(isRefused(name, original, fault, true)).isEqualTo(!harmless);
+        if (fault != BundleFault.HANG && !VITAL.contains(name)) {
+            assertThat(hasExited()).as("n2 has exited").isFalse();
+        }
     }
 }

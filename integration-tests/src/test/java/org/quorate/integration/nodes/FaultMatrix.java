@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,6 +50,7 @@ abstract class FaultMatrix {
 
     private static int cases;
     private static boolean damaged;
+    private static boolean exited;
 
     /** Returns the fixtures by the symbolic name of their bundle. */
     static Map<String, Class<?>> extensions() {
@@ -97,17 +100,43 @@ abstract class FaultMatrix {
     }
 
     private static void awaitFunctions() {
-        for (int node : List.of(1, 2)) {
-            var text = "case " + cases + " on n" + node;
-            Await.within(Duration.ofSeconds(90), "the mount of n" + node + " accepts a write", () -> {
-                Files.writeString(cluster.file(node, "matrix"), text);
-                return true;
-            });
-            cluster.awaitContent(3 - node, "matrix", text);
-            FUNCTIONS.forEach((command, expected) -> Await.match("(?s)\\A0 .*" + expected, () -> {
-                var result = cluster.shell(node, command);
-                return result.exitCode() + " " + result.output();
-            }));
+        awaitFunctions(_ -> true);
+    }
+
+    /** Waits until both nodes work, and the bundles of n2 are as expected. Starts n2 again if it exits, as systemd does. */
+    private static void awaitFunctions(Predicate<String> bundles) {
+        Await.within(Duration.ofSeconds(120), "both nodes work", () -> {
+            if (cluster.hasExitedUnexpectedly(2)) {
+                exited = true;
+                cluster.restartWithRest(2);
+            }
+            var listed = cluster.shell(2, "bundle:list").output();
+            if (!bundles.test(listed)) {
+                throw new IllegalStateException("n2 has other bundles: " + listed);
+            }
+            checkFunctions(1);
+            checkFunctions(2);
+            return true;
+        });
+    }
+
+    private static void checkFunctions(int node) throws Exception {
+        var text = "case " + cases + " on n" + node;
+        if (!Files.exists(cluster.file(node, ".version"))) {
+            throw new IllegalStateException("n" + node + " has no mount");
+        }
+        Files.writeString(cluster.file(node, "matrix"), text);
+        if (!Files.readString(cluster.file(3 - node, "matrix")).equals(text)) {
+            throw new IllegalStateException("the write of n" + node + " has not arrived");
+        }
+        for (var function : FUNCTIONS.entrySet()) {
+            var result = cluster.shell(node, function.getKey());
+            if (result.exitCode() != 0
+                    || !Pattern.compile(function.getValue())
+                            .matcher(result.output())
+                            .find()) {
+                throw new IllegalStateException(function.getKey() + " on n" + node + ": " + result);
+            }
         }
     }
 
@@ -115,9 +144,10 @@ abstract class FaultMatrix {
      * Rolls a faulty version out from n1, so that n2 is the first node. A bundle that a rollout refuses to replace is updated on n2 alone.
      * Verifies that n1 was not affected if the gate refused it, and that both nodes work afterwards.
      *
+     * @param checksAccepted whether all functions must also work while a version runs that the gate has accepted
      * @return whether the gate refused it
      */
-    static boolean isRefused(String name, Path original, BundleFault fault) throws Exception {
+    static boolean isRefused(String name, Path original, BundleFault fault, boolean checksAccepted) throws Exception {
         if (damaged) { // by a case that has failed, which must not fail the following ones
             for (int node : List.of(1, 2)) {
                 if (cluster.isRunning(node)) {
@@ -128,6 +158,7 @@ abstract class FaultMatrix {
             awaitFunctions();
         }
         damaged = true;
+        exited = false;
         var version = "9." + ++cases + ".0";
         var jar = fault.write(original, version, directory.resolve(version + ".jar"));
         long began = System.nanoTime();
@@ -137,17 +168,22 @@ abstract class FaultMatrix {
             result = cluster.shell(1, "plugin:install " + jar);
             rollout = !result.output().contains("cannot be rolled out");
             if (!rollout) {
-                result = cluster.shell(2, "bundle:update " + name + " " + jar);
+                result = update(name, version, jar);
+            }
+            if (result.output().contains("the node exits")) {
+                Await.until("n2 has exited", () -> !cluster.isRunning(2));
             }
             if (result.exitCode() != 0) {
                 awaitRecovery(name, version); // while the calls still hang
+            } else if (checksAccepted) {
+                awaitFunctions();
             }
         } finally {
             Files.createFile(BundleFault.release(jar));
         }
-        System.out.println(
-                "CASE " + name + " " + fault + " " + result.exitCode() + " " + (System.nanoTime() - began) / 1000000000
-                        + "s: " + result.output().strip().lines().toList().getLast());
+        System.out.println("CASE " + name + " " + fault + " " + result.exitCode() + " "
+                + (System.nanoTime() - began) / 1000000000 + (exited ? "s, n2 exited: " : "s: ")
+                + result.output().strip().lines().toList().getLast());
         boolean refused = result.exitCode() != 0;
         if (!refused) {
             var undone =
@@ -166,16 +202,29 @@ abstract class FaultMatrix {
         return refused;
     }
 
-    /** Starts n2 again if it has exited, as systemd does. */
     private static void awaitRecovery(String name, String version) {
-        Await.within(Duration.ofSeconds(90), "n2 runs the previous version", () -> {
-            if (cluster.hasExitedUnexpectedly(2)) {
-                System.out.println("CASE " + name + " stopped n2");
-                cluster.restartWithRest(2);
-            }
-            var bundles = cluster.shell(2, "bundle:list").output();
-            return bundles.contains(name) && !bundles.contains(version);
-        });
-        awaitFunctions();
+        awaitFunctions(bundles -> bundles.contains(name) && !bundles.contains(version));
+    }
+
+    /** Returns whether n2 had to be started again in the last case. */
+    static boolean hasExited() {
+        return exited;
+    }
+
+    /** The shell restarts with some bundles, and the result is then only in the log. */
+    private static Program.Result update(String name, String version, Path jar) throws Exception {
+        var result = cluster.shell(2, "bundle:update " + name + " " + jar);
+        if (result.output().contains("the node closed the session")) {
+            var subject = Pattern.quote(name + " " + version);
+            var outcome = Pattern.compile(
+                    "(failed: |ERROR .*FatalTrials ).*" + subject + ".*|plugin " + subject + " (replaces).*");
+            Await.until(
+                    "n2 has decided",
+                    () -> !cluster.isRunning(2)
+                            || outcome.matcher(cluster.log(2)).find());
+            var logged = outcome.matcher(cluster.log(2));
+            return logged.find() ? new Program.Result(logged.group(2) == null ? 1 : 0, logged.group()) : result;
+        }
+        return result;
     }
 }

@@ -93,6 +93,7 @@ class PluginFaultMatrixTest extends FaultMatrix {
                     name + " +n2 +1.0.0 +active",
                     () -> cluster.shell(2, "plugin:list").output());
         }
-        assertThat(isRefused(name, built(name), fault)).isEqualTo(!inCall || !NOT_CALLED.contains(name));
+        assertThat(isRefused(name, built(name), fault, false)).isEqualTo(!inCall || !NOT_CALLED.contains(name));
+        assertThat(hasExited()).isFalse();
     }
 }

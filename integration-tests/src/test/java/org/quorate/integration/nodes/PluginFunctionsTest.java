@@ -129,6 +129,40 @@ class PluginFunctionsTest {
                 () -> !cluster.shell(1, "health:doctor").output().contains("were refused"));
     }
 
+    /** The restored value does not work on n1, which has accepted the change that n2 refuses. */
+    @Test
+    void allNodesReturnToTheSameSettings() throws Exception {
+        var devices = Files.readString(cluster.file(1, "ha/fence.cfg"));
+        succeed("tree:rm ha/fence.cfg; plugin:settings set gateway host=gw-except-n1");
+        Files.writeString(cluster.file(1, "ha/fence.cfg"), devices);
+        Await.match(
+                "pdu +fence_gateway .* on\\b",
+                () -> cluster.shell(2, "fence:check").output());
+        Await.match("no route", () -> cluster.shell(1, "fence:check").output());
+
+        assertThat(refused("plugin:settings set gateway host=gw-except-n2")).contains("n2 refused");
+        for (int node : List.of(1, 2)) {
+            assertThat(cluster.shell(node, "plugin:settings show gateway").output())
+                    .contains("host = gw-except-n1 ")
+                    .doesNotContain("refused");
+        }
+        succeed("plugin:settings reset gateway");
+    }
+
+    /** The device does not answer for the first node of its connections. */
+    @Test
+    void aDeviceIsProbedForAnotherNodeIfOneIsDown() throws Exception {
+        var devices = Files.readString(cluster.file(1, "ha/fence.cfg"));
+        Files.writeString(
+                cluster.file(1, "ha/fence.cfg"),
+                devices.replace("connect pdu node=n1", "connect pdu node=a0 address=down\nconnect pdu node=n1"));
+        for (int node : List.of(1, 2)) {
+            Await.match("a0", () -> cluster.shell(node, "fence:status").output());
+        }
+        assertThat(refused(install("4", "address login"))).contains("n2: ", "login is not set");
+        Files.writeString(cluster.file(1, "ha/fence.cfg"), devices);
+    }
+
     private static TestPlugin agent(String version, String parameters) {
         return TestPlugin.of("com.example.gateway", version, ParameterAgent.class)
                 .header("Parameters", parameters);

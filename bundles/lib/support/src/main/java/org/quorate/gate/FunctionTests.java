@@ -24,6 +24,14 @@ public interface FunctionTests {
 
         /** Starts a test on a thread of its own. A failure is retried until the gate's timeout. */
         void probe(String function, Test test);
+
+        /**
+         * Starts a test that logs in to a device, which may lock the account after a few failures. The second problem that it returns is
+         * final. An exception means that the device was not contacted, and is retried until the gate's timeout.
+         */
+        default void probeLogin(String function, Test test) {
+            probe(function, test);
+        }
     }
 
     /**

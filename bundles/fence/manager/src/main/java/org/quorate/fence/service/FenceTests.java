@@ -1,7 +1,11 @@
 package org.quorate.fence.service;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -33,19 +37,55 @@ public final class FenceTests implements FunctionTests {
         var devices = demands.find(FenceService.class)
                 .orElseThrow(() -> new FenceRefusedException("the fence service is not running"))
                 .devices();
-        // A device may allow only one session, and a node often cannot reach its own BMC.
-        var probed = new HashSet<String>();
+        var probes = new HashMap<String, DeviceProbes>();
         for (var node : devices.file().nodes().entrySet()) {
             for (var level : node.getValue()) {
                 for (var step : level.steps()) {
-                    round.validate(
-                            "fence device " + step.device() + " for " + node.getKey(), () -> validate(devices, step));
-                    if (!node.getKey().equals(self) && probed.add(step.device())) {
-                        round.probe(
-                                "the probe of fence device " + step.device(),
-                                () -> problem(devices.probe(node.getKey(), devices.prepare(step))
-                                        .problem()));
+                    var name = "fence device " + step.device() + " for " + node.getKey();
+                    round.validate(name, () -> validate(devices, step));
+                    var device = probes.computeIfAbsent(step.device(), _ -> new DeviceProbes());
+                    // A node often cannot reach its own BMC.
+                    if (!node.getKey().equals(self) && device.admits(node.getKey())) {
+                        round.probeLogin(
+                                "the probe of " + name,
+                                () -> device.run(() -> problem(devices.probe(node.getKey(), devices.prepare(step))
+                                        .problem())));
                     }
+                }
+            }
+        }
+    }
+
+    /**
+     * The probes of one device in one round. One success is enough, and only that probe is required after the change. They take turns,
+     * because a device may allow only one session, but none waits long for a node whose BMC is down.
+     */
+    private static final class DeviceProbes {
+        private static final int MAX_NODES = 4;
+        private static final int TURN_SECONDS = 3;
+
+        private final Set<String> nodes = new HashSet<>();
+        private final Semaphore turn = new Semaphore(1);
+        private volatile boolean answered;
+
+        boolean admits(String node) {
+            return nodes.size() < MAX_NODES && nodes.add(node);
+        }
+
+        Optional<String> run(Test probe) throws Exception {
+            boolean hasTurn = turn.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS);
+            try {
+                if (answered) {
+                    throw new FenceRefusedException("the device was probed for another node");
+                }
+                var problem = probe.run();
+                if (problem.isEmpty()) {
+                    answered = true;
+                }
+                return problem;
+            } finally {
+                if (hasTurn) {
+                    turn.release();
                 }
             }
         }

@@ -15,7 +15,7 @@ import org.quorate.ha.ServiceState;
  */
 record FencingState(String armedState, String text, String warning) {
     private static final String REMEDY =
-            "Add a fence device or SBD to ha/fence.cfg, or configure a watchdog (docs/guide/fencing.md)";
+            "Run 'quorate fence check'; add a fence device or SBD to ha/fence.cfg, or configure a watchdog (docs/guide/fencing.md)";
 
     static FencingState of(HaStatus status, HaActivity activity) {
         var state = HaStatusReply.lowerCase(activity.arming());
@@ -25,7 +25,7 @@ record FencingState(String armedState, String text, String warning) {
         if (status.nodes().stream().allMatch(node -> node.fencing() == HaNode.Fencing.NONE)) {
             return new FencingState(
                     HaStatusReply.lowerCase(HaActivity.Arming.STANDBY),
-                    "unavailable (no node has a fence device or a usable watchdog)",
+                    "unavailable (no node has a working fence device or watchdog)",
                     "no node can be fenced, so services are not recovered after a failure. " + REMEDY);
         }
         var names = String.join(", ", exposed(status));

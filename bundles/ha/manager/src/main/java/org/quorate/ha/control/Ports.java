@@ -172,6 +172,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
         /** Returns the nodes that have a fence device. */
         Set<String> nodes();
 
+        /** Returns the nodes for which each level of devices has failed its last probe. For display only. */
+        default Set<String> failing() {
+            return Set.of();
+        }
+
         /** Returns whether {@link #nodes} is complete. It is not before the fencing service has started, or if its file is invalid. */
         default boolean areNodesKnown() {
             return true;

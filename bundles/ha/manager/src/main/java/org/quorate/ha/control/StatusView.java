@@ -1,5 +1,6 @@
 package org.quorate.ha.control;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -150,7 +151,11 @@ record StatusView(
 
     private List<HaNode> nodes(Plan plan) {
         var fenced = Master.fenced(plan);
-        var devices = ports.devices().nodes();
+        var devices = new HashSet<>(ports.devices().nodes());
+        var failing = ports.devices().failing();
+        // A node often cannot reach its own BMC, which the others can.
+        boolean allFail = failing.containsAll(devices);
+        devices.removeIf(node -> failing.contains(node) && (allFail || !node.equals(self)));
         return master.nodes(partition()).entrySet().stream()
                 .map(node -> {
                     var name = node.getKey();

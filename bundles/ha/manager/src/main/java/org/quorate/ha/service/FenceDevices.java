@@ -146,6 +146,20 @@ final class FenceDevices implements Ports.Devices {
     }
 
     @Override
+    public Set<String> failing() {
+        var levels = paths().orElse(List.of()).stream()
+                .collect(Collectors.groupingBy(FencePath::node, Collectors.groupingBy(FencePath::level)));
+        levels.values()
+                .removeIf(node ->
+                        node.values().stream().anyMatch(level -> level.stream().noneMatch(FenceDevices::hasFailed)));
+        return levels.keySet();
+    }
+
+    private static boolean hasFailed(FencePath path) {
+        return path.look().filter(look -> !look.problem().isEmpty()).isPresent();
+    }
+
+    @Override
     public boolean areNodesKnown() {
         return paths().isPresent() || !hasConfiguration.getAsBoolean();
     }

@@ -72,7 +72,7 @@ class HaManagerTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            NONE     | NONE     | standby | unavailable (no node has a fence device or a usable watchdog) | no fencing       | no node can be fenced
+            NONE     | NONE     | standby | unavailable (no node has a working fence device or watchdog) | no fencing       | no node can be fenced
             NONE     | DEVICE   | armed   | incomplete (n1 cannot be fenced)                              | fence device     | n1 cannot be fenced
             DEVICE   | NONE     | armed   | armed (failed nodes are fenced)                               | no fencing       |
             WATCHDOG | WATCHDOG | armed   | armed (failed nodes are fenced)                               | watchdog standby |

@@ -118,11 +118,12 @@ public final class HaCheck implements HealthCheck {
                 .map(HaNode::name)
                 .toList();
         if (!unfenced.isEmpty() && status.nodes().size() > 1) {
-            findings.add(Finding.ofCluster(
-                    Severity.WARNING,
-                    String.join(", ", unfenced)
-                            + " cannot be fenced, so the services there are not recovered after a failure",
-                    "add a fence device to ha/fence.cfg, or set 'watchdog' of org.quorate.ha"));
+            findings.add(
+                    Finding.ofCluster(
+                            Severity.WARNING,
+                            String.join(", ", unfenced)
+                                    + " cannot be fenced, so the services there are not recovered after a failure",
+                            "run 'quorate fence check'; add a fence device to ha/fence.cfg, or set 'watchdog' of org.quorate.ha"));
         }
         status.nodes().stream()
                 .filter(node -> node.state() == HaNode.State.MAINTENANCE)

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.quorate.containment.ConditionStates;
 import org.quorate.plugin.PluginException;
 
@@ -241,7 +242,9 @@ final class Exchange {
         }
         for (var successor : successors.reversed()) {
             boolean ran = Bundles.isStarted(successor);
-            if (successor.getState() == Bundle.ACTIVE) {
+            // A lazy bundle stays in the state STARTING. Any other one is blocked there.
+            if (successor.getState() == Bundle.ACTIVE
+                    || (ran && successor.getHeaders("").get(Constants.BUNDLE_ACTIVATIONPOLICY) != null)) {
                 lifecycle.stopRejected(successor);
             }
             if (ran && Lifecycle.isOwn(successor) && Bundles.isManaged(successor)) {

@@ -2,6 +2,7 @@ package org.quorate.plugins.local;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,7 @@ final class Functions {
         required.forEach((name, functions) -> open.put(name, new TreeSet<>(functions)));
         open.keySet().removeIf(name -> hasNoSuccessor(name, changed));
         var reasons = new HashMap<String, String>();
+        var failedLogins = new HashSet<String>();
         for (var pause = RETRY;
                 ;
                 pause = pause.multipliedBy(2).compareTo(MAX_RETRY) < 0 ? pause.multipliedBy(2) : MAX_RETRY) {
@@ -75,7 +77,8 @@ final class Functions {
                             : round.problem(function);
                     if (problem.isEmpty()) {
                         functions.getValue().remove(function);
-                    } else if (problem.get().lasting()) {
+                    } else if (problem.get().lasting()
+                            || (round != null && round.hasFailedLogin(function) && !failedLogins.add(function))) {
                         throw new PluginException(breaks(function, problem.get().text()));
                     } else {
                         // The last attempt may have been cut short, and would then hide the cause.

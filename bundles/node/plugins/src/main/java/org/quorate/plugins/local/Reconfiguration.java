@@ -24,8 +24,8 @@ record Reconfiguration(Exchange.Framework framework, List<Bundle> plugins) {
                 .filter(bundle -> ComponentFaults.of(bundle).isEmpty())
                 .toList();
         var gate = new Gate(framework, working, working, List.of());
-        gate.keepServices();
-        gate.keepUsers();
+        gate.keepUsers(); // a component without users may end, for example with the removal of its factory
+        // configuration
         gate.keepFunctions();
         gate.ignoreEarlierFaults();
         try {

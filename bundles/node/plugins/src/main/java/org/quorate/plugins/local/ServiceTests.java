@@ -20,6 +20,7 @@ import org.quorate.history.TreeHistory;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.panel.Panels;
+import org.quorate.peer.Peers;
 import org.quorate.quorum.Quorum;
 import org.quorate.ring.ClusterLinks;
 import org.quorate.ring.ClusterRing;
@@ -100,6 +101,7 @@ record ServiceTests(BundleContext context, List<Bundle> changed, boolean before)
             new Query<>(NodeDirectory.class, "nodes", NodeDirectory::nodes),
             new Query<>(TreeHistory.class, "snapshots", TreeHistory::snapshots),
             new Query<>(Accounts.class, "knownRoles", Accounts::knownRoles),
+            new Query<>(Peers.class, "connect", peers -> peers.connect("", "none/0", false, Optional.empty())),
             new Query<>(Panels.class, "list", Panels::list));
 
     @Override

@@ -29,6 +29,7 @@ final class TestRound implements FunctionTests.Round {
     private final Predicate<String> wanted;
     private final Set<String> listed = ConcurrentHashMap.newKeySet();
     private final Map<String, Optional<Problem>> results = new ConcurrentHashMap<>();
+    private final Set<String> failedLogins = ConcurrentHashMap.newKeySet();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final Semaphore slots = new Semaphore(MAX_PARALLEL);
 
@@ -76,6 +77,20 @@ final class TestRound implements FunctionTests.Round {
         if (!ended && wanted.test(function) && listed.add(function)) {
             fork(() -> record(function, attempt(() -> inSlot(test)), false));
         }
+    }
+
+    @Override
+    public void probeLogin(String function, FunctionTests.Test test) {
+        probe(function, () -> {
+            var problem = test.run();
+            problem.ifPresent(_ -> failedLogins.add(function));
+            return problem;
+        });
+    }
+
+    /** Returns whether the device of this function has been contacted without success. */
+    boolean hasFailedLogin(String function) {
+        return failedLogins.contains(function);
     }
 
     private Optional<String> inSlot(FunctionTests.Test test) throws Exception {

@@ -1,5 +1,6 @@
 package org.quorate.plugins.local;
 
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ import org.quorate.spi.command.CommandFailedException;
 @Component(service = UpdateCommand.class)
 @GogoCommand(scope = "bundle", function = "update")
 public final class UpdateCommand {
+    private static final System.Logger LOG = System.getLogger(UpdateCommand.class.getName());
+
     private final BundleContext context;
     private final PluginManager manager;
 
@@ -59,7 +62,15 @@ public final class UpdateCommand {
     private UpdatedBundle change(Bundle bundle, PluginManager.Operation operation) throws CommandFailedException {
         var name = Bundles.name(bundle);
         try {
-            manager.change(operation);
+            manager.change(deployer -> {
+                try {
+                    operation.run(deployer);
+                } catch (PluginException e) {
+                    // The session ends before the result if the shell restarts with the bundle.
+                    LOG.log(Level.WARNING, "the update of {0} failed: {1}", name, e.getMessage());
+                    throw e;
+                }
+            });
         } catch (PluginException e) {
             throw new CommandFailedException("bundle:update " + name + ": " + e.getMessage());
         } catch (InterruptedException _) {

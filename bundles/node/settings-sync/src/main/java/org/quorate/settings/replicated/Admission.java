@@ -32,6 +32,10 @@ final class Admission {
     private final Map<String, AcceptedFiles> trials = new HashMap<>();
 
     private final TreeMap<String, Map<String, String>> pending = new TreeMap<>();
+
+    /** The content that was active before the last admitted change, by PID. */
+    private final Map<String, Map<String, String>> replaced = new HashMap<>();
+
     private Map<String, String> latest = Map.of();
 
     Admission(Path state, AcceptedFiles.Check check) {
@@ -89,6 +93,11 @@ final class Admission {
         return Optional.ofNullable(pending.firstEntry());
     }
 
+    /** Returns whether this content was active before the last admitted change. */
+    boolean isPrevious(String pid, Map<String, String> content) {
+        return content.equals(replaced.get(pid));
+    }
+
     boolean isOnTrial(String pid) {
         return trials.containsKey(pid);
     }
@@ -115,6 +124,7 @@ final class Admission {
         trials.remove(pid);
         pending.remove(pid);
         refused.remove(pid);
+        replaced.put(pid, of(pid, files.texts()));
         files.update(replaced(files.texts(), pid, content), check);
     }
 

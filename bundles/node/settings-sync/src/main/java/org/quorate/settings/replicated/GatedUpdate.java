@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -22,6 +23,8 @@ import org.quorate.tree.TreeException;
 record GatedUpdate(StoredSettings stored, Optional<SettingsTrials> trials, ClusterStatus status, String self) {
     /** Longer than a gate with the default timeout takes. */
     private static final Duration VERDICT_TIMEOUT = Duration.ofMinutes(3);
+
+    private static final String RESTORE_MARKERS = "priv/quorate/restoring";
 
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -53,30 +56,41 @@ record GatedUpdate(StoredSettings stored, Optional<SettingsTrials> trials, Clust
         } else {
             commit.run();
         }
-        long deadline = System.nanoTime() + VERDICT_TIMEOUT.toNanos();
         var waiting = new ArrayList<String>();
-        for (boolean first = true;
-                version.get() > 0 && (first || (!waiting.isEmpty() && System.nanoTime() - deadline < 0));
-                first = false) {
+        var refusal = awaitVerdicts(version.get(), waiting);
+        if (refusal.isPresent()) {
+            restore(states.getFirst(), states.getLast(), existed && stored.pid().contains("~"));
+            throw refused(refusal.get().getKey(), refusal.get().getValue(), "the previous settings were restored");
+        }
+        return waiting;
+    }
+
+    /** Returns the first node that refuses, with its reason. Leaves the names of those that have not decided in {@code waiting}. */
+    private Optional<Map.Entry<String, String>> awaitVerdicts(long version, List<String> waiting)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + VERDICT_TIMEOUT.toNanos();
+        while (version > 0) {
             Thread.sleep(POLL);
             waiting.clear();
             for (var node : status.nodes()) {
                 var verdict = verdict(node);
-                if (verdict.isPresent() && verdict.get().version() < version.get()) {
+                if (verdict.isPresent() && verdict.get().version() < version) {
                     waiting.add(node.name());
                 } else if (verdict.isPresent() && verdict.get().refusals().containsKey(stored.pid())) {
-                    restore(
-                            states.getFirst(),
-                            states.getLast(),
-                            existed && stored.pid().contains("~"));
-                    throw refused(
-                            node.name(),
-                            verdict.get().refusals().getOrDefault(stored.pid(), ""),
-                            "the previous settings were restored");
+                    return Optional.of(
+                            Map.entry(node.name(), verdict.get().refusals().getOrDefault(stored.pid(), "")));
                 }
             }
+            if (waiting.isEmpty() || System.nanoTime() - deadline > 0) {
+                break;
+            }
         }
-        return waiting;
+        return Optional.empty();
+    }
+
+    /** Returns the file that exists while the previous settings of a PID are being restored. */
+    static String restoreMarker(String pid) {
+        return RESTORE_MARKERS + "/" + pid;
     }
 
     private boolean covers(String node) {
@@ -92,10 +106,22 @@ record GatedUpdate(StoredSettings stored, Optional<SettingsTrials> trials, Clust
     /** Keeps a later change. The private file takes precedence, so only the second step has an effect. */
     private void restore(Stored before, Stored after, boolean keepEmpty)
             throws BadSettingsException, TreeException, InterruptedException {
-        stored.update(
-                current ->
-                        current.equals(after) ? List.of(new Stored(before.open(), after.hidden()), before) : List.of(),
-                keepEmpty);
+        var tree = stored.tree();
+        tree.makeFolders(RESTORE_MARKERS);
+        ClusterTree.await(tree.put(restoreMarker(stored.pid()), new byte[0]));
+        try {
+            long version = stored.update(
+                    current -> current.equals(after)
+                            ? List.of(new Stored(before.open(), after.hidden()), before)
+                            : List.of(),
+                    keepEmpty);
+            if (trials.isPresent()) {
+                trials.get().decideNow();
+            }
+            var _ = awaitVerdicts(version, new ArrayList<>());
+        } finally {
+            var _ = tree.delete(restoreMarker(stored.pid()));
+        }
     }
 
     private BadSettingsException refused(String node, String reason, String outcome) {

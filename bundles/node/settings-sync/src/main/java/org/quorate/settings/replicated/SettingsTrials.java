@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.gate.HealthGate;
 import org.quorate.status.ClusterStatus;
+import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /** Passes each change of the settings of an installed plugin through the health gate, and publishes the {@link Verdict}. Thread safe. */
@@ -33,6 +34,9 @@ public final class SettingsTrials {
 
     /** Held for a whole trial. The gate's thread needs the monitor of {@link #plugins}, so that must not be held with it. */
     private final ReentrantLock trial = new ReentrantLock();
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile @Nullable ClusterTree tree;
 
     // Guarded by this.
     private @Nullable ClusterStatus status;
@@ -104,6 +108,12 @@ public final class SettingsTrials {
         return gate.reconfigure(plugins.users(pid), apply, () -> plugins.change(admission -> admission.endTrial(pid)));
     }
 
+    /** Reads the files, and decides on a pending change before it returns. */
+    void decideNow() {
+        plugins.refresh();
+        work();
+    }
+
     private void work() {
         trial.lock();
         try {
@@ -116,7 +126,10 @@ public final class SettingsTrials {
 
     private void decide(String pid, Map<String, String> content) {
         try {
-            var refusal = test(pid, content);
+            // The return from a change that another node has refused is not tested, so that all nodes have the same
+            // settings.
+            boolean restored = plugins.ask(admission -> admission.isPrevious(pid, content)) && isBeingRestored(pid);
+            var refusal = restored ? Optional.<String>empty() : test(pid, content);
             plugins.change(admission -> refusal.ifPresentOrElse(
                     reason -> admission.refuse(pid, content, reason), () -> admission.admit(pid, content)));
         } catch (IOException | IllegalStateException | InterruptedException e) {
@@ -129,6 +142,11 @@ public final class SettingsTrials {
                 plugins.change(admission -> admission.endTrial(pid));
             }
         }
+    }
+
+    private boolean isBeingRestored(String pid) {
+        var current = tree;
+        return current != null && current.has(GatedUpdate.restoreMarker(pid));
     }
 
     private synchronized void publish(Verdict verdict) {
