@@ -3,6 +3,7 @@ package com.example.gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -26,10 +27,12 @@ public final class ParameterAgent implements FenceAgent {
 
     private final List<String> needed;
     private final boolean reachable;
+    private final boolean silent;
 
     @Activate
     public ParameterAgent(BundleContext context, Config config) {
         needed = List.of(context.getBundle().getHeaders().get("Parameters").split(" ", -1));
+        silent = config.host().equals("blackhole");
         reachable = config.host().startsWith("gw")
                 && !context.getProperty("quorate.home").endsWith(config.host().replace("gw-except-", "/"));
     }
@@ -46,6 +49,10 @@ public final class ParameterAgent implements FenceAgent {
 
     @Override
     public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
+        if (silent) {
+            LockSupport.parkNanos(timeout.toNanos());
+            return new AgentAnswer.Silent(timeout);
+        }
         if ("down".equals(parameters.get("address"))) {
             return new AgentAnswer.Failed("the BMC is down");
         }

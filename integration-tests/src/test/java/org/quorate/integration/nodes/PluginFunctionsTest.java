@@ -98,6 +98,7 @@ class PluginFunctionsTest {
     @Test
     void settingsThatEndFencingOnAnyNodeAreRefused() throws Exception {
         succeed("plugin:settings set gateway host=gw1");
+        cluster.skipLogs();
         assertThat(refused("plugin:settings set gateway host=typo"))
                 .contains("n1 refused", "no route to the gateway", "nothing was changed");
         assertThat(cluster.log(2)).doesNotContain("no route to the gateway");
@@ -127,6 +128,19 @@ class PluginFunctionsTest {
         Await.until(
                 "the finding has ended",
                 () -> !cluster.shell(1, "health:doctor").output().contains("were refused"));
+    }
+
+    @Test
+    void aNodeThatDiesWhileItTestsSettingsStartsWithThePreviousOnes() throws Exception {
+        succeed("plugin:settings set gateway host=gw2");
+        cluster.skipLogs();
+        Files.writeString(cluster.file(1, "priv/quorate/config/gateway.json"), "{\"host\": \"blackhole\"}");
+        Await.match("settings of gateway: updated", () -> cluster.log(2));
+        cluster.kill(2);
+        cluster.restart(2);
+        awaitFencing();
+        assertThat(cluster.shell(2, "plugin:settings show gateway").output()).contains("host = gw2 ", "were refused");
+        succeed("plugin:settings reset gateway");
     }
 
     /** The restored value does not work on n1, which has accepted the change that n2 refuses. */

@@ -27,8 +27,8 @@ final class CommandHistory extends DefaultHistory {
     /** For what no declaration covers: misspelled commands, variables, and the commands of Gogo and Felix. */
     private static final Pattern SECRET_WORDS = Pattern.compile("(?i)pass|pwd|secret|token|credential|key");
 
-    private static final Pattern SECRET_VALUE =
-            Pattern.compile("(?i)(pass\\w*|secret|token)\\s*=|--pass\\w*\\s+[^-\\s]|://[^/\\s]*@");
+    private static final Pattern SECRET_VALUE = Pattern.compile(
+            "(?i)(pass\\w*|secret|token)\\s*=|--pass\\w*\\s+[^-\\s]|://[^/\\s]*@|>\\s*\\S*priv/|\\beval\\s");
 
     private final CommandSession session;
 

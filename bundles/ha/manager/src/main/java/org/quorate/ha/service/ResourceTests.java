@@ -1,6 +1,6 @@
 package org.quorate.ha.service;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -15,9 +15,12 @@ import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.tree.ClusterTree;
 
-/** Validates the options of each HA resource against its runtime, and probes one resource of each type. */
+/** Validates the options of each HA resource against its runtime, and probes a few resources of each type. */
 @Component
 public final class ResourceTests implements FunctionTests {
+    /** More than one, because a resource that already fails proves nothing. */
+    private static final int PROBES_PER_TYPE = 4;
+
     private final Demands demands;
     private final HaFiles files;
 
@@ -36,11 +39,11 @@ public final class ResourceTests implements FunctionTests {
         var runtimes = demands.find(ResourceManager.class)
                 .orElseThrow(() -> new HaRefusedException("the HA manager is not running"))
                 .runtimes();
-        var probed = new HashSet<String>();
+        var probed = new HashMap<String, Integer>();
         for (var service : ResourcesFile.parse(files.resourcesText()).values()) {
             if (service.error().isEmpty() && service.requested() != RequestedState.IGNORED) {
                 round.validate("HA resource " + service.id(), () -> validate(runtimes, service));
-                if (probed.add(service.type())) {
+                if (probed.merge(service.type(), 1, Integer::sum) <= PROBES_PER_TYPE) {
                     round.probe("the probe of HA resource " + service.id(), () -> runtimes.probe(service));
                 }
             }

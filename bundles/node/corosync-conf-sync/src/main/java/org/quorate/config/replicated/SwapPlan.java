@@ -82,7 +82,12 @@ record SwapPlan(Method method, CorosyncConf next) {
             problems.add("the swap would discard the different corosync.conf of " + String.join(", ", differing) + "; "
                     + Splits.remedy(highest));
         }
-        if (!force) {
+        if (!facts.offline.isEmpty()
+                && 2 * facts.offline.size() >= present.nodes().size()
+                && !selected) {
+            problems.add("the ring switches only if more than half of the nodes are members; start "
+                    + String.join(", ", facts.offline));
+        } else if (!force) {
             facts.offline.forEach(node ->
                     problems.add(node + ": it is offline, and may lack the transport; start it, or use --force"));
         }

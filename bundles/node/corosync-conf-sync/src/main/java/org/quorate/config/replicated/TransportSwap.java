@@ -108,7 +108,7 @@ public final class TransportSwap implements ClusterTransport {
         return offline.isEmpty() || plan.method() == Method.PER_NODE
                 ? completion
                 : () -> completion.await() + "\nwarning: " + String.join(", ", offline)
-                        + " must have this transport and the new corosync.conf to join again";
+                        + " must have this transport and the new corosync.conf to join again; in a cluster without a key, copy that file";
     }
 
     private Completion start(String name, String before, SwapPlan plan, boolean olderMembers)

@@ -88,4 +88,12 @@ class SwapPlanTest {
                         () -> SwapPlan.of("knet", true, facts(own, file(6, "udpu", "token: 4000"), Optional.of(own))))
                 .hasMessageContainingAll("corosync.conf of n2;", "at least 7", "nothing was changed");
     }
+
+    @Test
+    void aMinorityCannotForceTheSwap() throws Exception {
+        var own = file(2, "udpu");
+        var facts = new Facts(own, Optional.of(own), Map.of("n1", report(own)), List.of("n2"), true);
+        assertThatThrownBy(() -> SwapPlan.of("knet", true, facts))
+                .hasMessageContainingAll("more than half", "start n2");
+    }
 }

@@ -166,6 +166,11 @@ final class Exchange {
         if (successors.stream().noneMatch(Bundles::isManaged)) {
             return "; the plugin was restored";
         }
+        if (old.size() == 1
+                && successors.size() == 1
+                && successors.getFirst().getVersion().compareTo(old.getFirst().getVersion()) < 0) {
+            return "; the previous version was restored. To use the older one, first remove from the configuration what it cannot serve";
+        }
         return (old.isEmpty() ? "; it was uninstalled" : "; the previous version was restored")
                 + ". Correct the problem and install it again";
     }

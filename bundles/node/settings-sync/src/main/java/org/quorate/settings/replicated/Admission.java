@@ -28,7 +28,7 @@ final class Admission {
     private final RefusedSettings refused;
     private final AcceptedFiles.Check check;
 
-    /** The content that is active on trial, by PID. It is not saved, so a restart ends the trial. */
+    /** The content that is active on trial, by PID. A restart ends the trial with a refusal. */
     private final Map<String, AcceptedFiles> trials = new HashMap<>();
 
     private final TreeMap<String, Map<String, String>> pending = new TreeMap<>();
@@ -113,15 +113,17 @@ final class Admission {
 
     void beginTrial(String pid, Map<String, String> content) {
         trials.put(pid, files.preview(content, check));
+        refused.beginTrial(pid, content);
     }
 
     void endTrial(String pid) {
         trials.remove(pid);
+        refused.endTrial(pid);
     }
 
     /** Ends a trial, and keeps its content. */
     void admit(String pid, Map<String, String> content) {
-        trials.remove(pid);
+        endTrial(pid);
         pending.remove(pid);
         refused.remove(pid);
         replaced.put(pid, of(pid, files.texts()));

@@ -217,6 +217,11 @@ public final class PluginSettings implements EventHook {
     /** Changes what is admitted, and applies the result. */
     synchronized void change(Consumer<Admission> change) {
         change.accept(files);
+        try {
+            files.save(); // before a trial can have an effect
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "the refresh reports this", e);
+        }
         refresh();
     }
 

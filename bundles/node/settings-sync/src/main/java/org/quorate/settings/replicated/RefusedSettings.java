@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -20,6 +21,8 @@ final class RefusedSettings {
 
     /** Each value has the form {@code DIGEST REASON}. */
     private final Properties entries = new Properties();
+
+    private final Map<String, String> trials = new HashMap<>();
 
     private boolean unsaved;
 
@@ -45,6 +48,16 @@ final class RefusedSettings {
         unsaved = true;
     }
 
+    /** Refuses this content at the next start, unless {@link #endTrial} is called first. */
+    void beginTrial(String pid, Map<String, String> content) {
+        trials.put(pid, digest(content) + "the node stopped while it tested them");
+        unsaved = true;
+    }
+
+    void endTrial(String pid) {
+        unsaved |= trials.remove(pid) != null;
+    }
+
     void remove(String pid) {
         unsaved |= entries.remove(pid) != null;
     }
@@ -66,7 +79,10 @@ final class RefusedSettings {
 
     void save() throws IOException {
         if (unsaved) {
-            DurableFiles.write(file, DurableFiles.PRIVATE, out -> entries.store(out, null));
+            var stored = new Properties();
+            stored.putAll(trials);
+            stored.putAll(entries);
+            DurableFiles.write(file, DurableFiles.PRIVATE, out -> stored.store(out, null));
             unsaved = false;
         }
     }
