@@ -228,6 +228,8 @@ class ShellTerminalTest {
                     "echo a && each [1] { status:put key hunter4 }",
                     "setings set example pin hunter5",
                     "x = (file put priv/a \"hunter6\")",
+                    "echo hunter8 > /nowhere/priv/a",
+                    "eval 'tree:put priv/a hunter9'",
                     "watch --wrong tree:put priv/a hunter7")) {
                 prompt.run(line);
             }

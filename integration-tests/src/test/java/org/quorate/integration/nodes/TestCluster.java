@@ -135,7 +135,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Hides what the nodes have logged so far, so that it cannot satisfy the next test. */
     void skipLogs() throws IOException {
-        for (int node = 1; node <= NODES; node++) {
+        for (int node = 1; node <= NODES && Files.exists(home(node)); node++) {
             skippedLog.merge(node, log(node).length(), Integer::sum);
         }
     }

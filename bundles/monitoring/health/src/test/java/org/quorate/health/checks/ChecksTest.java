@@ -251,7 +251,7 @@ class ChecksTest {
             assertThat(HaCheck.findings(new HaStatus("n1", List.of(), List.of(service), ""))
                             .getFirst()
                             .remedy())
-                    .contains("'fence:ack n2' and 'fence:ack n3'")
+                    .contains("'quorate fence ack n2' and 'quorate fence ack n3'")
                     .doesNotContain("maintenance");
         }
     }

@@ -18,6 +18,7 @@ class SwapPlanTest {
         return ClusterConfig.parse("""
                 totem {
                   version: 2
+                  cluster_name: swap
                   config_version: %d
                   transport: %s
                   %s
