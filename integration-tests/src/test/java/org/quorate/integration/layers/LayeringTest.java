@@ -501,7 +501,7 @@ class LayeringTest {
                         "BoundedServer",
                         "Commands",
                         "HistoryRecorder",
-                        "HttpsSettings",
+                        "FelixServer",
                         "JvmState",
                         "PmxcfsRules",
                         "RedfishMock",

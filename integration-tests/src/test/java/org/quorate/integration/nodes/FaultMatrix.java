@@ -161,7 +161,6 @@ abstract class FaultMatrix {
         exited = false;
         var version = "9." + ++cases + ".0";
         var jar = fault.write(original, version, directory.resolve(version + ".jar"));
-        long began = System.nanoTime();
         Program.Result result;
         boolean rollout;
         try {
@@ -181,8 +180,7 @@ abstract class FaultMatrix {
         } finally {
             Files.createFile(BundleFault.release(jar));
         }
-        System.out.println("CASE " + name + " " + fault + " " + result.exitCode() + " "
-                + (System.nanoTime() - began) / 1000000000 + (exited ? "s, n2 exited: " : "s: ")
+        System.out.println("CASE " + name + " " + fault + (exited ? ", n2 exited: " : ": ")
                 + result.output().strip().lines().toList().getLast());
         boolean refused = result.exitCode() != 0;
         if (!refused) {

@@ -21,6 +21,7 @@ public final class PluginConverters implements Converter, AutoCloseable {
 
     /** Removes the converters of plugins from Gogo. Called before each use, because Gogo adds new services by itself. */
     public synchronized void install() {
+        processor.removeConverter(null); // Gogo adds null for a service that fails to activate, and never removes it
         var plugins = plugins();
         if (!closed && !plugins.isEmpty()) {
             plugins.forEach(processor::removeConverter);

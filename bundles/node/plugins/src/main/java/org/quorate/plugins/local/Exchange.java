@@ -268,6 +268,12 @@ final class Exchange {
         if (rejected.getState() > Bundle.RESOLVED) {
             return Optional.of("it does not stop");
         }
+        var blocked = dependents.stream()
+                .filter(bundle -> Lifecycle.isOwn(bundle) && bundle.getState() > Bundle.RESOLVED)
+                .findFirst();
+        if (blocked.isPresent()) {
+            return Optional.of("it blocks " + Bundles.name(blocked.get()));
+        }
         // During the switch of a transport, the old version still runs classes of the same names.
         return old.stream().anyMatch(Bundles::isStarted)
                 ? Optional.empty()
