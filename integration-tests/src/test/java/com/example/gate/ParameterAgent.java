@@ -25,6 +25,9 @@ public final class ParameterAgent implements FenceAgent {
         String host() default "gw";
     }
 
+    /** Longer than the gate of the tests waits. */
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
     private final List<String> needed;
     private final boolean reachable;
     private final boolean silent;
@@ -50,8 +53,8 @@ public final class ParameterAgent implements FenceAgent {
     @Override
     public AgentAnswer run(AgentAction action, Map<String, String> parameters, Duration timeout) {
         if (silent) {
-            LockSupport.parkNanos(timeout.toNanos());
-            return new AgentAnswer.Silent(timeout);
+            LockSupport.parkNanos(SILENCE.toNanos());
+            return new AgentAnswer.Silent(SILENCE);
         }
         if ("down".equals(parameters.get("address"))) {
             return new AgentAnswer.Failed("the BMC is down");

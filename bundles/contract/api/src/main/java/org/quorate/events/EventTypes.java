@@ -148,6 +148,9 @@ public final class EventTypes {
      */
     public static final String PLUGIN_SWAPPED = "plugin.swapped";
 
+    /** The health gate tests a plugin with an {@link EventListener}, which must return from this event. */
+    public static final String PLUGIN_TESTING = "plugin.testing";
+
     /** A change of a plugin failed on this node; the reason says why. Data: {@code plugin}, {@code duration_ms}. */
     public static final String PLUGIN_FAILED = "plugin.failed";
 

@@ -5,7 +5,7 @@
  * The event log is optional, so bind {@link org.quorate.events.EventLog} with an optional dynamic reference.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.events;
 

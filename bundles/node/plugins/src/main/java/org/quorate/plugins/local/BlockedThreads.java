@@ -1,6 +1,5 @@
 package org.quorate.plugins.local;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -13,27 +12,14 @@ import org.quorate.threads.Supervised;
  * so a call that never returns takes a thread of the node with it.
  */
 final class BlockedThreads {
-    private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final Duration POLL = Duration.ofMillis(100);
-
     /** Each of these threads performs one call, and is abandoned if that blocks. */
     private static final List<String> DISPOSABLE =
             List.of("quorate-plugin-", "quorate-gate-test", "quorate-configuration");
 
     private BlockedThreads() {}
 
-    /** Returns the name of a thread that does not leave a bundle. No other version of the bundle may be running. */
-    static Optional<String> in(Bundle stopped) throws InterruptedException {
-        long deadline = System.nanoTime() + GRACE.toNanos();
-        var found = find(stopped);
-        while (found.isPresent() && System.nanoTime() - deadline < 0) {
-            Thread.sleep(POLL);
-            found = find(stopped);
-        }
-        return found;
-    }
-
-    private static Optional<String> find(Bundle stopped) {
+    /** Returns the name of such a thread. No other version of the bundle may be running. */
+    static Optional<String> in(Bundle stopped) {
         var threads = Thread.getAllStackTraces();
         threads.keySet().removeIf(thread -> DISPOSABLE.stream().anyMatch(thread.getName()::startsWith));
         return threads.entrySet().stream()

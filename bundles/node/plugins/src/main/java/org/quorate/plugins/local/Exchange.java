@@ -3,6 +3,7 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,8 @@ import org.quorate.plugin.PluginException;
  */
 final class Exchange {
     private static final Logger LOG = System.getLogger(Exchange.class.getName());
+    private static final Duration BLOCKAGE_GRACE = Duration.ofSeconds(5);
+    private static final Duration BLOCKAGE_POLL = Duration.ofMillis(100);
 
     /** The collaborators of every exchange. */
     record Framework(
@@ -253,7 +256,7 @@ final class Exchange {
                 lifecycle.stopRejected(successor);
             }
             if (ran && Lifecycle.isOwn(successor) && Bundles.isManaged(successor)) {
-                var blocked = blockage(successor);
+                var blocked = lastingBlockage(successor);
                 if (blocked.isPresent()) {
                     var reason = describe(cause) + "; " + blocked.get();
                     framework.trials().abort(successors, Bundles.describe(successor) + " was refused: " + reason);
@@ -264,12 +267,23 @@ final class Exchange {
         }
     }
 
-    private Optional<String> blockage(Bundle rejected) throws InterruptedException {
+    /** An overdue stop has just been interrupted, and may still end. */
+    private Optional<String> lastingBlockage(Bundle rejected) throws InterruptedException {
+        long deadline = System.nanoTime() + BLOCKAGE_GRACE.toNanos();
+        var found = blockage(rejected);
+        while (found.isPresent() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(BLOCKAGE_POLL);
+            found = blockage(rejected);
+        }
+        return found;
+    }
+
+    private Optional<String> blockage(Bundle rejected) {
         if (rejected.getState() > Bundle.RESOLVED) {
             return Optional.of("it does not stop");
         }
         var blocked = dependents.stream()
-                .filter(bundle -> Lifecycle.isOwn(bundle) && bundle.getState() > Bundle.RESOLVED)
+                .filter(bundle -> Lifecycle.isOwn(bundle) && lifecycle.isBusy(bundle))
                 .findFirst();
         if (blocked.isPresent()) {
             return Optional.of("it blocks " + Bundles.name(blocked.get()));

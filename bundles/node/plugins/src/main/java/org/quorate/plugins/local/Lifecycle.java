@@ -3,6 +3,8 @@ package org.quorate.plugins.local;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.quorate.containment.PluginCalls;
@@ -22,6 +24,7 @@ final class Lifecycle {
 
     private final Bundles bundles;
     private final Duration timeout;
+    private final Set<Bundle> starting = ConcurrentHashMap.newKeySet();
 
     Lifecycle(Bundles bundles, Duration timeout) {
         this.bundles = bundles;
@@ -41,8 +44,20 @@ final class Lifecycle {
     void start(Bundle bundle) throws PluginException, InterruptedException {
         if (!Bundles.isFragment(bundle)) {
             int options = Bundle.START_TRANSIENT | (isOwn(bundle) ? Bundle.START_ACTIVATION_POLICY : 0);
-            call(bundle, "start", timeout, () -> bundle.start(options));
+            call(bundle, "start", timeout, () -> {
+                starting.add(bundle);
+                try {
+                    bundle.start(options);
+                } finally {
+                    starting.remove(bundle);
+                }
+            });
         }
+    }
+
+    /** Returns whether a bundle has not stopped completely. One can be stopped while its start still activates a component. */
+    boolean isBusy(Bundle bundle) {
+        return bundle.getState() > Bundle.RESOLVED || starting.contains(bundle);
     }
 
     /** Returns false if the bundle is blocked. One that throws has stopped nevertheless. */

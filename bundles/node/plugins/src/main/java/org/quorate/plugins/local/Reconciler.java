@@ -3,6 +3,7 @@ package org.quorate.plugins.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -246,6 +247,7 @@ final class Reconciler {
     private Optional<String> reusedVersion(Candidate candidate) {
         return store.all(candidate.name()).stream()
                 .filter(healthy -> candidate.source() == Source.DEPLOY
+                        && !Files.isDirectory(candidate.origin().path()) // changes one file at a time
                         && healthy.source() == Source.LAST_HEALTHY
                         && !store.isHealthy(candidate))
                 .flatMap(healthy ->

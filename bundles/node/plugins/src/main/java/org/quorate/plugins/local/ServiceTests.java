@@ -12,6 +12,11 @@ import org.osgi.framework.ServiceReference;
 import org.quorate.access.Accounts;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
+import org.quorate.events.EventListener;
+import org.quorate.events.EventLog;
+import org.quorate.events.EventTypes;
+import org.quorate.events.Occurrence;
+import org.quorate.events.Severity;
 import org.quorate.fence.Fencing;
 import org.quorate.filter.Firewall;
 import org.quorate.gate.FunctionTests;
@@ -106,6 +111,12 @@ record ServiceTests(BundleContext context, List<Bundle> changed, boolean before)
 
     @Override
     public void run(Round round) {
+        changed.stream()
+                .filter(bundle -> Services.registered(bundle, EventListener.class)
+                        .findAny()
+                        .isPresent())
+                .findFirst()
+                .ifPresent(plugin -> round.probe("the delivery of events", () -> sendEvent(plugin)));
         var idle = idle();
         for (var query : QUERIES) {
             // A built-in bundle registers a service for each installed fence agent, whose query runs a program.
@@ -124,6 +135,18 @@ record ServiceTests(BundleContext context, List<Bundle> changed, boolean before)
                 });
             }
         }
+    }
+
+    /** The gate then waits for the listeners. */
+    private Optional<String> sendEvent(Bundle plugin) {
+        if (!before) {
+            var _ = Services.call(
+                    context,
+                    context.getServiceReference(EventLog.class),
+                    log -> log.record(Occurrence.of(
+                            EventTypes.PLUGIN_TESTING, Severity.INFO, "testing " + Bundles.describe(plugin))));
+        }
+        return Optional.empty();
     }
 
     private Set<String> idle() {

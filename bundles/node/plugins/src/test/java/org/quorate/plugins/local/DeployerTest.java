@@ -254,15 +254,15 @@ class DeployerTest {
 
     @Test
     void anUpdateByCommandLastsUntilItIsDiscarded() throws Exception {
-        builtIn("a", "1");
-        start().deployer().update("a", EmbeddedNode.bundle(home.resolve("new.jar"), "a", "1", "Build: 2"));
+        builtIn("a", "1.0.0.SNAPSHOT");
+        start().deployer().update("a", EmbeddedNode.bundle(home.resolve("new.jar"), "a", "1.0.0.SNAPSHOT", "Build: 2"));
         var node = start();
-        assertThat(node.list()).isEqualTo("a 1.0.0 active deploy installed with bundle:update");
+        assertThat(node.list()).isEqualTo("a 1.0.0.SNAPSHOT active deploy installed with 'quorate bundle update'");
         var other = EmbeddedNode.bundle(home.resolve("other.jar"), "b", "2");
         assertThatThrownBy(() -> node.deployer().update("a", other)).hasMessageContaining("contains the bundle b");
         node.deployer().reload(node.bundles().getFirst());
         assertThat(node.list()).isEmpty();
-        assertThat(node.active()).containsExactly("a 1.0.0");
+        assertThat(node.active()).containsExactly("a 1.0.0.SNAPSHOT");
     }
 
     @ParameterizedTest
