@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -15,11 +14,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.framework.wiring.FrameworkWiring;
-import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.tree.ClusterTree;
@@ -33,7 +30,7 @@ import org.quorate.tree.TreeException;
             "osgi.command.scope=leak",
             "osgi.command.function=providers",
             "osgi.command.function=replace",
-            "osgi.command.function=restartWhileReconfiguring",
+            "osgi.command.function=replaceQuickly",
             "osgi.command.function=track",
             "osgi.command.function=settle",
             "osgi.command.function=measure"
@@ -87,18 +84,13 @@ public final class LeakProbe {
         settle();
     }
 
-    /** Restarts a bundle again and again, while Configuration Admin delivers the configuration with the bundle's name. */
-    public void restartWhileReconfiguring(String name, int times) throws Exception {
-        var admin = context.getService(context.getServiceReference(ConfigurationAdmin.class));
+    /** Updates a bundle so quickly that the Configurator fails to read it, and deletes and creates its default configuration. */
+    public void replaceQuickly(String name, int times) throws Exception {
         var bundle = bundle(name);
         outsideTheSession(() -> {
             for (int i = 0; i < times; i++) {
-                var configuration = admin.getConfiguration(name, "?");
-                configuration.update(FrameworkUtil.asDictionary(Map.of("round", i)));
-                LockSupport.parkNanos(i % 50 * 40_000L); // varies the point at which the stop meets the delivery
-                bundle.stop();
-                configuration.delete();
-                bundle.start();
+                bundle.update();
+                LockSupport.parkNanos(i % 40 * 250_000L); // varies the point at which the stop meets the delivery
             }
             return bundle;
         });

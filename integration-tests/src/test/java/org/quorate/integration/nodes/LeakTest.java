@@ -3,7 +3,6 @@ package org.quorate.integration.nodes;
 import com.example.leaks.Forgetful;
 import com.example.leaks.LeakProbe;
 import com.example.leaks.ServiceUser;
-import com.example.leaks.Timed;
 import com.example.rest.FaultyResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,11 +35,7 @@ class LeakTest extends LeakChecks {
     @Test
     void settingsThatArriveWhileABundleStopsLeaveNoComponent() throws Exception {
         var before = measure();
-        var jar = TestPlugin.of("com.example.timed", "1.0.0", Timed.class)
-                .write(node.home().resolve("deploy/timed.jar"));
-        Await.match("plugin com.example.timed 1.0.0 is installed", LeakTest::log);
-        run("leak:restartWhileReconfiguring com.example.timed 1000");
-        Files.delete(jar);
+        run("leak:replaceQuickly org.quorate.fence 600; leak:replace org.quorate.fence; " + COMMANDS);
         awaitReturnTo(before);
     }
 
