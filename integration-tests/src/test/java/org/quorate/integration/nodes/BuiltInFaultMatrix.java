@@ -97,7 +97,10 @@ abstract class BuiltInFaultMatrix extends FaultMatrix {
         boolean harmless = (inCall && NOT_CALLED.contains(name))
                 || (fault != BundleFault.UNLOADABLE_CLASS && UNUSED_ENGINES.contains(name));
         assertThat(isRefused(name, original, fault, true)).isEqualTo(!harmless);
-        if (fault != BundleFault.HANG && !VITAL.contains(name)) {
+        // The Jakarta REST whiteboard recurses for a long time if an extension throws, so this call blocks the bundle's
+        // stop.
+        boolean blocks = fault == BundleFault.HANG || (inCall && name.equals("org.quorate.rest"));
+        if (!blocks && !VITAL.contains(name)) {
             assertThat(hasExited()).as("n2 has exited").isFalse();
         }
     }
