@@ -205,7 +205,10 @@ class HighAvailabilityTest {
     @Order(8)
     void neitherRemovalNorRollbackSeparatesAServiceFromItsNode() throws Exception {
         assertThat(cluster.shell(1, "pvecm:delnode -y n3").toString())
-                .contains("cannot remove n3, which may be running HA services", "ocf:b", "ha:maintenance enable n3");
+                .contains(
+                        "cannot remove n3, which may be running HA services",
+                        "ocf:b",
+                        "quorate ha maintenance enable n3");
         var version = cluster.shell(1, "tree:history -n 1").output().replaceFirst("(?sm).*?^(\\d+) .*", "$1");
         cluster.shell(1, "ha:relocate ocf:b n2");
         awaitStatus("ocf:b +started +n2 ");

@@ -70,7 +70,7 @@ public final class ServiceHosts {
                     "cannot remove " + node + ", which may be running HA services (" + String.join(", ", services)
                             + ") and could no longer be fenced",
                     "move them with 'quorate ha maintenance enable " + node
-                            + "' in the shell; if the node is unreachable, fence it,"
+                            + "'; if the node is unreachable, fence it,"
                             + " or verify that it is off and run 'quorate fence ack " + node + "'");
         }
     }
