@@ -138,7 +138,7 @@ final class Exchange {
                 commit.run();
             }
         } catch (PluginException | IOException | RuntimeException e) {
-            stopRejected(e);
+            stopRejected(e, ring);
             rollBack();
             gate.activateDependents();
             throw refusal(e);
@@ -244,7 +244,7 @@ final class Exchange {
      * Stops the successors and their dependents. Ends the process if a replacement of a built-in bundle still blocks the node: no thread can
      * be taken out of its code, and a member that no longer applies changes stalls the others.
      */
-    private void stopRejected(Exception cause) throws PluginException, InterruptedException {
+    private void stopRejected(Exception cause, RingWatch ring) throws PluginException, InterruptedException {
         for (var dependent : dependents.reversed()) {
             lifecycle.stopRejected(dependent);
         }
@@ -256,7 +256,7 @@ final class Exchange {
                 lifecycle.stopRejected(successor);
             }
             if (ran && Lifecycle.isOwn(successor) && Bundles.isManaged(successor)) {
-                var blocked = lastingBlockage(successor);
+                var blocked = lastingBlockage(successor, ring);
                 if (blocked.isPresent()) {
                     var reason = describe(cause) + "; " + blocked.get();
                     framework.trials().abort(successors, Bundles.describe(successor) + " was refused: " + reason);
@@ -268,17 +268,17 @@ final class Exchange {
     }
 
     /** An overdue stop has just been interrupted, and may still end. */
-    private Optional<String> lastingBlockage(Bundle rejected) throws InterruptedException {
+    private Optional<String> lastingBlockage(Bundle rejected, RingWatch ring) throws InterruptedException {
         long deadline = System.nanoTime() + BLOCKAGE_GRACE.toNanos();
-        var found = blockage(rejected);
+        var found = blockage(rejected, ring);
         while (found.isPresent() && System.nanoTime() - deadline < 0) {
             Thread.sleep(BLOCKAGE_POLL);
-            found = blockage(rejected);
+            found = blockage(rejected, ring);
         }
         return found;
     }
 
-    private Optional<String> blockage(Bundle rejected) {
+    private Optional<String> blockage(Bundle rejected, RingWatch ring) {
         if (rejected.getState() > Bundle.RESOLVED) {
             return Optional.of("it does not stop");
         }
@@ -288,10 +288,12 @@ final class Exchange {
         if (blocked.isPresent()) {
             return Optional.of("it blocks " + Bundles.name(blocked.get()));
         }
-        // During the switch of a transport, the old version still runs classes of the same names.
-        return old.stream().anyMatch(Bundles::isStarted)
-                ? Optional.empty()
-                : BlockedThreads.in(rejected).map(thread -> "it blocks the thread " + thread);
+        // During the switch of a transport, the old version still runs classes of the same names, so the stacks prove
+        // nothing.
+        if (old.stream().anyMatch(Bundles::isStarted)) {
+            return ring.isBlocked() ? Optional.of("it blocks the ring") : Optional.empty();
+        }
+        return BlockedThreads.in(rejected).map(thread -> "it blocks the thread " + thread);
     }
 
     private void rollBack() throws PluginException, InterruptedException {

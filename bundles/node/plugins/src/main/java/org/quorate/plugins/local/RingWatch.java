@@ -22,6 +22,7 @@ import org.quorate.ring.TransportUse.State;
 final class RingWatch {
     private static final String TOKENS = "orf_token_rx";
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration RESPONSE = Duration.ofSeconds(3);
 
     private final BundleContext context;
     private final Duration timeout;
@@ -103,6 +104,11 @@ final class RingWatch {
             }
             Thread.sleep(POLL);
         }
+    }
+
+    /** Returns whether the ring's thread, which calls a built-in transport directly, has stopped running tasks. */
+    boolean isBlocked() {
+        return affected && !ask(ring -> ring.respondsWithin(RESPONSE)).orElse(true);
     }
 
     private static long tokens(RingStatus ring) {
