@@ -17,6 +17,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.framework.wiring.FrameworkWiring;
+import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.tree.ClusterTree;
@@ -31,6 +32,7 @@ import org.quorate.tree.TreeException;
             "osgi.command.function=providers",
             "osgi.command.function=replace",
             "osgi.command.function=replaceQuickly",
+            "osgi.command.function=deleteWhileStarting",
             "osgi.command.function=track",
             "osgi.command.function=settle",
             "osgi.command.function=measure"
@@ -92,6 +94,34 @@ public final class LeakProbe {
                 bundle.update();
                 LockSupport.parkNanos(i % 40 * 250_000L); // varies the point at which the stop meets the delivery
             }
+            return bundle;
+        });
+    }
+
+    /** Starts a bundle repeatedly, and each time deletes the configuration of the same name while its components are being enabled. */
+    public void deleteWhileStarting(String name, int times) throws Exception {
+        var bundle = bundle(name);
+        var admin = context.getService(context.getServiceReference(ConfigurationAdmin.class));
+        var settings = admin.getConfiguration(name, "?").getProperties();
+        outsideTheSession(() -> {
+            long startNanos = 0;
+            for (int i = 0; i < times; i++) {
+                bundle.stop();
+                var configuration = admin.getConfiguration(name, "?");
+                configuration.update(settings);
+                long delay = startNanos * (i % 100) / 100; // varies the point at which the deletion meets the start
+                var deletion = new FutureTask<>(() -> {
+                    LockSupport.parkNanos(delay);
+                    configuration.delete();
+                    return configuration;
+                });
+                long began = System.nanoTime();
+                Thread.ofPlatform().start(deletion);
+                bundle.start();
+                startNanos = System.nanoTime() - began;
+                deletion.get();
+            }
+            admin.getConfiguration(name, "?").update(settings);
             return bundle;
         });
     }

@@ -40,6 +40,13 @@ class LeakTest extends LeakChecks {
     }
 
     @Test
+    void settingsThatAreDeletedWhileABundleStartsLeaveNoComponent() throws Exception {
+        var before = measure();
+        run("leak:deleteWhileStarting org.quorate.fence 1000; leak:replace org.quorate.fence; " + COMMANDS);
+        awaitReturnTo(before);
+    }
+
+    @Test
     void aPluginWithBlockedCallbacksLosesItsLockAndWatchWhenItStops() throws Exception {
         var before = measure();
         var jar = TestPlugin.of("com.example.forgetful", "1.0.0", Forgetful.class)

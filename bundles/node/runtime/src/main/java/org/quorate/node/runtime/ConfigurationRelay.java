@@ -26,7 +26,8 @@ import org.quorate.threads.Supervised;
 
 /**
  * Passes the events of Configuration Admin to Declarative Services, but never while a bundle stops. Felix SCR does not exclude the two: a
- * component that it activates for a new configuration during the stop is never deactivated. Thread safe.
+ * component that it activates for a new configuration during the stop is never deactivated. The same holds for a component
+ * that it is enabling when the configuration is deleted, so a deletion also waits for the bundles that start. Thread safe.
  *
  * <p>The relay hides SCR's listener from Configuration Admin, so it must be registered before SCR starts.
  */
@@ -41,7 +42,11 @@ final class ConfigurationRelay implements ConfigurationDelivery {
 
     // Guarded by this.
     private final Set<Bundle> stopping = new HashSet<>();
+    /** The STARTED events that SCR may still be processing. */
+    private final Set<BundleEvent> starting = new HashSet<>();
+
     private @Nullable Thread delivering;
+    private boolean deleting;
     private long queued;
 
     ConfigurationRelay(BundleContext context) {
@@ -51,6 +56,7 @@ final class ConfigurationRelay implements ConfigurationDelivery {
     void register() {
         context.registerService(ConfigurationListener.class, this::deliver, null);
         context.registerService(SynchronousConfigurationListener.class, _ -> count(1), null);
+        context.addBundleListener(this::dispatched);
         context.registerService(EventHook.class, (event, _) -> bundleChanged(event), null);
         context.registerService(
                 EventListenerHook.class,
@@ -100,7 +106,11 @@ final class ConfigurationRelay implements ConfigurationDelivery {
     /** Uses another thread, because an interrupt would end the only event thread of Configuration Admin. */
     private synchronized void deliver(ConfigurationEvent event) {
         try {
-            if (!waitUntil(stopping::isEmpty, EXCLUSION)) {
+            // A changed location can delete a component too. For an update, SCR itself waits until the component is
+            // enabled.
+            boolean deletion = event.getType() != ConfigurationEvent.CM_UPDATED;
+            if (!waitUntil(() -> stopping.isEmpty() && (!deletion || starting.isEmpty()), EXCLUSION)) {
+                starting.clear();
                 stopping.clear(); // SCR activates no component of a bundle that it has begun to stop
             }
             var thread = Thread.ofPlatform()
@@ -109,6 +119,7 @@ final class ConfigurationRelay implements ConfigurationDelivery {
                     .inheritInheritableThreadLocals(false)
                     .unstarted(Supervised.logged(() -> forward(event)));
             delivering = thread;
+            deleting = deletion;
             thread.start();
             while (thread.equals(delivering)) {
                 wait();
@@ -152,11 +163,30 @@ final class ConfigurationRelay implements ConfigurationDelivery {
             notifyAll();
         } else if (event.getType() == BundleEvent.STOPPING && event.getBundle().getBundleId() != 0) {
             stopping.add(event.getBundle());
-            try {
-                waitUntil(() -> delivering == null || delivering.equals(Thread.currentThread()), EXCLUSION);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
+            awaitDelivery();
+        } else if (event.getType() == BundleEvent.STARTED) {
+            starting.add(event);
+            if (deleting) {
+                awaitDelivery();
             }
+        }
+    }
+
+    /** Runs after SCR has processed the event, because the framework calls the synchronous listeners first. */
+    private synchronized void dispatched(BundleEvent event) {
+        if (starting.remove(event)) {
+            notifyAll();
+        }
+    }
+
+    private synchronized void awaitDelivery() {
+        var current = delivering;
+        try {
+            waitUntil(
+                    () -> current == null || !current.equals(delivering) || current.equals(Thread.currentThread()),
+                    EXCLUSION);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 
