@@ -86,9 +86,10 @@ public final class LocalGuests implements GuestControl {
                 host,
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
                 job -> Thread.ofVirtual().name("quorate-guest-cleanup").start(Supervised.logged(job)));
-        var _ = timer.scheduleWithFixedDelay(monitor::pollAll, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
         var strays = new StrayGuests(host, strayTimer);
         watch = tree.watch("nodes", strays::changed);
+        // Last, because nothing would stop the timers if the constructor failed.
+        var _ = timer.scheduleWithFixedDelay(monitor::pollAll, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
         var _ = strayTimer.scheduleWithFixedDelay(
                 strays::changed, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);
     }
