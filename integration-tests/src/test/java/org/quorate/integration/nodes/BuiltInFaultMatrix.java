@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,13 +48,7 @@ abstract class BuiltInFaultMatrix extends FaultMatrix {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        var plugins = extensions();
-        plugins.keySet()
-                .retainAll(Stream.of(
-                                "agent", "resources", "storage", "passwords", "watchdogs", "operations", "shellcommand")
-                        .map(name -> "com.example." + name)
-                        .toList());
-        startCluster(directory, "knet", plugins);
+        startCluster(directory, "knet", usedExtensions());
     }
 
     private static Map<String, Path> bundles() throws Exception {

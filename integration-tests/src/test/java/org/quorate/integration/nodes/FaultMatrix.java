@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 abstract class FaultMatrix {
     private static final String SETTINGS = """
-            {"org.quorate.plugins.local": {"start.timeout.seconds": 10}, "org.quorate.ha": {"watchdog": "acme:address"}}
+            {"org.quorate.plugins.local": {"start.timeout.seconds": %d}, "org.quorate.ha": {"watchdog": "acme:address"}}
             """;
 
     private static final Map<String, String> FILES = Map.of(
@@ -62,6 +63,17 @@ abstract class FaultMatrix {
         return extensions;
     }
 
+    /** Returns the fixtures that the cluster's configuration and {@link #FUNCTIONS} need. */
+    static Map<String, Class<?>> usedExtensions() {
+        var plugins = extensions();
+        plugins.keySet()
+                .retainAll(Stream.of(
+                                "agent", "resources", "storage", "passwords", "watchdogs", "operations", "shellcommand")
+                        .map(name -> "com.example." + name)
+                        .toList());
+        return plugins;
+    }
+
     static Path build(String name, Class<?> component) throws Exception {
         return TestPlugin.of(name, "1", component)
                 .header("-dsannotations", component.getName().replace("$", "?"))
@@ -74,6 +86,11 @@ abstract class FaultMatrix {
 
     /** @param transport the name for {@code corosync.conf} */
     static void startCluster(Path temporary, String transport, Map<String, Class<?>> plugins) throws Exception {
+        startCluster(temporary, transport, plugins, 10);
+    }
+
+    static void startCluster(Path temporary, String transport, Map<String, Class<?>> plugins, int timeoutSeconds)
+            throws Exception {
         directory = temporary;
         var homes = temporary.resolve("cluster");
         for (var plugin : plugins.entrySet()) {
@@ -83,7 +100,8 @@ abstract class FaultMatrix {
                         jar,
                         Files.createDirectories(homes.resolve(node + "/deploy")).resolve(jar.getFileName()));
                 Files.writeString(
-                        Files.createDirectories(homes.resolve(node + "/etc")).resolve("quorate.json"), SETTINGS);
+                        Files.createDirectories(homes.resolve(node + "/etc")).resolve("quorate.json"),
+                        SETTINGS.formatted(timeoutSeconds));
             }
         }
         cluster = TestCluster.startTwoWithRest(homes, transport);

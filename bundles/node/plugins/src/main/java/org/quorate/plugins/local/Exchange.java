@@ -139,8 +139,7 @@ final class Exchange {
             }
         } catch (PluginException | IOException | RuntimeException e) {
             stopRejected(e, ring);
-            rollBack();
-            gate.activateDependents();
+            restore(e, gate);
             throw refusal(e);
         } finally {
             ConditionStates.release(successors);
@@ -258,13 +257,41 @@ final class Exchange {
             if (ran && Lifecycle.isOwn(successor) && Bundles.isManaged(successor)) {
                 var blocked = lastingBlockage(successor, ring);
                 if (blocked.isPresent()) {
-                    var reason = describe(cause) + "; " + blocked.get();
-                    framework.trials().abort(successors, Bundles.describe(successor) + " was refused: " + reason);
-                    throw new PluginException(
-                            reason + ", so the node exits. It has the previous version at its next start");
+                    throw abort(successor, cause, blocked.get());
                 }
             }
         }
+    }
+
+    /**
+     * Rolls back. Ends the process if a built-in dependent remains blocked by an abandoned call of a replacement: a call that began in the
+     * activation of a component keeps that component's lock.
+     */
+    private void restore(Exception cause, Gate gate) throws PluginException, InterruptedException {
+        // Afterwards, the old version runs classes of the same names.
+        var calls = successors.stream()
+                .filter(successor -> Lifecycle.isOwn(successor) && Bundles.isManaged(successor))
+                .filter(_ -> old.stream().noneMatch(Bundles::isStarted))
+                .collect(Collectors.toMap(successor -> successor, BlockedThreads::abandonedIn));
+        rollBack();
+        var blocked = gate.activateDependents();
+        for (var successor : calls.entrySet()) {
+            if (successor.getValue().stream().anyMatch(Thread::isAlive)) {
+                var dependent = blocked.stream().filter(Lifecycle::isOwn).findFirst();
+                if (dependent.isEmpty()) {
+                    dependent = gate.awaitBuiltInDependents();
+                }
+                if (dependent.isPresent()) {
+                    throw abort(successor.getKey(), cause, "it blocks " + Bundles.name(dependent.get()));
+                }
+            }
+        }
+    }
+
+    private PluginException abort(Bundle rejected, Exception cause, String blockage) {
+        var reason = describe(cause) + "; " + blockage;
+        framework.trials().abort(successors, Bundles.describe(rejected) + " was refused: " + reason);
+        return new PluginException(reason + ", so the node exits. It has the previous version at its next start");
     }
 
     /** An overdue stop has just been interrupted, and may still end. */

@@ -161,6 +161,22 @@ final class Gate {
         return blocked;
     }
 
+    /** Waits for the activation of the immediate components of built-in dependents. Returns a bundle in which one does not end. */
+    Optional<Bundle> awaitBuiltInDependents() throws InterruptedException {
+        var builtIn = dependents.bundles().stream().filter(Lifecycle::isOwn).toList();
+        long deadline = System.nanoTime() + health.timeout().toNanos();
+        while (true) {
+            var activating = components(builtIn).stream()
+                    .filter(ComponentState::isActivating)
+                    .map(ComponentState::bundle)
+                    .findFirst();
+            if (activating.isEmpty() || System.nanoTime() - deadline > 0) {
+                return activating;
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
     private Dependents findDependents(List<Bundle> ignored) {
         var all = framework.bundles().all().stream()
                 .filter(bundle -> !ignored.contains(bundle))
