@@ -86,6 +86,10 @@ final class LoneNode implements AutoCloseable {
         return this;
     }
 
+    boolean isRunning() {
+        return process.isAlive();
+    }
+
     /** One of the counters of the ring. */
     long counter(String name) throws IOException, InterruptedException {
         var status = shell("ring:status").output();

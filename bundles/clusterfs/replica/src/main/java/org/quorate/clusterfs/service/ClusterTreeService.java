@@ -139,12 +139,13 @@ public final class ClusterTreeService implements ClusterTree {
     public ClusterTreeService(
             Config config,
             BundleContext context,
-            @Reference ServiceReference<TreeStore> store,
+            @Reference(name = "store", cardinality = ReferenceCardinality.AT_LEAST_ONE)
+                    List<ServiceReference<TreeStore>> stores,
             @Reference StoreAccess access,
             @Reference FatalErrors errors,
             @Reference VersionMark mark,
             @Reference QuorumEvents quorumEvents) {
-        this(config, access.load(StoreAccess.Source.of(context, store)), errors, mark, quorumEvents);
+        this(config, access.load(StoreAccess.Source.of(context, stores)), errors, mark, quorumEvents);
     }
 
     ClusterTreeService(

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.clusterfs.service.FaultyPlugins.Bug;
 import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.spi.store.StoreException;
 import org.quorate.spi.store.TreeStore;
@@ -32,6 +33,7 @@ class StoreAccessTest {
 
     private final List<Abstention> abstentions = new ArrayList<>();
     private final List<String> fatal = new ArrayList<>();
+    private final NodeLifecycle lifecycle = NodeLifecycle.begin();
     private boolean enabled = true;
 
     @AutoClose
@@ -51,11 +53,15 @@ class StoreAccessTest {
 
     private StoreAccess access(Bug bug) {
         var timeout = bug == Bug.BLOCK ? Duration.ofMillis(250) : Duration.ofMinutes(1);
-        return new StoreAccess(mark, (message, _) -> fatal.add(message), timeout, value -> enabled = value);
+        return new StoreAccess(mark, (message, _) -> fatal.add(message), lifecycle, timeout, value -> enabled = value);
     }
 
-    private static StoreAccess.Source source(PluginOrigin origin, TreeStore store) {
-        return new StoreAccess.Source(origin, () -> store, () -> {});
+    private static long id(PluginOrigin origin) {
+        return origin.hashCode();
+    }
+
+    private static List<StoreAccess.Source> source(PluginOrigin origin, TreeStore store) {
+        return List.of(new StoreAccess.Source(id(origin), origin, () -> store, () -> {}));
     }
 
     private static TreeStore unreachable() {
@@ -88,7 +94,8 @@ class StoreAccessTest {
     @SuppressWarnings("unchecked")
     void aFaultInTheConstructorSuspendsTheFileSystem(Bug bug) throws Exception {
         Supplier<TreeStore> constructor = plugins.create(Supplier.class, bug);
-        assertThatThrownBy(() -> access(bug).load(new StoreAccess.Source(PLUGIN, constructor::get, () -> {})));
+        assertThatThrownBy(
+                () -> access(bug).load(List.of(new StoreAccess.Source(1, PLUGIN, constructor::get, () -> {}))));
         assertSuspended("the creation of its TreeStore " + bug.description);
     }
 
@@ -96,7 +103,7 @@ class StoreAccessTest {
     void onlyANewStoreOfTheSameBundleEndsTheSuspension() throws Exception {
         var access = access(Bug.ERROR);
         assertThatThrownBy(() -> access.load(source(PLUGIN, unreachable()))).hasMessage("no connection");
-        access.registered(BUILT_IN);
+        access.registered(id(BUILT_IN), BUILT_IN);
         for (var origin : List.of(PLUGIN, BUILT_IN)) {
             assertThatThrownBy(() -> access.load(source(origin, new FakeStore())))
                     .hasMessageContaining("is waiting for");
@@ -104,10 +111,37 @@ class StoreAccessTest {
         assertSuspended("TreeStore.load failed: no connection");
 
         var corrected = new PluginOrigin(PLUGIN.name(), "1.0.1", false);
-        access.registered(corrected);
+        access.registered(id(corrected), corrected);
         assertThat(enabled).isTrue();
         assertThat(access.load(source(corrected, new FakeStore())).damage()).isNull();
         assertThat(abstentions).map(Abstention::reason).containsExactly(VersionMark.NOT_SYNCHRONISED);
+    }
+
+    @Test
+    void aStoreThatWasRegisteredDuringTheFailedLoadIsUsed() {
+        var access = access(Bug.ERROR);
+        var previous = new PluginOrigin(PLUGIN.name(), "0.9.0", false);
+        access.registered(id(previous), previous);
+
+        assertThatThrownBy(() -> access.load(source(PLUGIN, unreachable()))).hasMessage("no connection");
+
+        assertThat(enabled).isTrue();
+    }
+
+    @Test
+    void theBundleOfTheFirstStoreIsKeptAcrossAnUpdateOfTheFileSystem() {
+        var store = new FakeStore();
+        access(Bug.ERROR).load(source(BUILT_IN, store));
+        var updated = access(Bug.ERROR);
+        var ranked = new ArrayList<>(source(PLUGIN, new FakeStore()));
+
+        assertThatThrownBy(() -> updated.load(ranked)).hasMessageEndingWith("the store of org.quorate.store");
+        assertThat(enabled).isFalse();
+
+        ranked.addAll(source(BUILT_IN, store));
+        updated.registered(id(BUILT_IN), BUILT_IN);
+        assertThat(enabled).isTrue();
+        assertThat(updated.load(ranked).store()).isSameAs(store);
     }
 
     @Test

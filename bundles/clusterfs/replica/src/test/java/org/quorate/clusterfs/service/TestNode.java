@@ -20,6 +20,7 @@ import org.quorate.clusterfs.tree.Tree;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.group.ProcessGroups;
 import org.quorate.node.FatalErrors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingId;
@@ -71,8 +72,8 @@ final class TestNode implements AutoCloseable, Quorum {
             return () -> abstentions.remove(abstention);
         });
         FatalErrors errors = (message, code) -> fatal.add(message);
-        var loaded = new StoreAccess(mark, errors, Duration.ofSeconds(30), _ -> {})
-                .load(new StoreAccess.Source(PluginOrigin.of(through), () -> through, () -> {}));
+        var loaded = new StoreAccess(mark, errors, NodeLifecycle.begin(), Duration.ofSeconds(30), _ -> {})
+                .load(List.of(new StoreAccess.Source(1, PluginOrigin.of(through), () -> through, () -> {})));
         tree = new ClusterTreeService(new Settings(deadlineMillis), loaded, errors, mark, quorumEvents);
         tree.addListener(new Heard(), PROMPT);
         tree.bindQuorum(this);

@@ -2,9 +2,7 @@ package org.quorate.plugins.local;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.FrameworkUtil;
 import org.quorate.threads.Supervised;
@@ -22,19 +20,11 @@ final class BlockedThreads {
 
     /** Returns the name of such a thread. No other version of the bundle may be running. */
     static Optional<String> in(Bundle stopped) {
-        return threads(stopped, false).map(Thread::getName).findFirst();
-    }
-
-    /** Returns the disposable threads that remain in a bundle. No other version of it may be running. */
-    static List<Thread> abandonedIn(Bundle stopped) {
-        return threads(stopped, true).toList();
-    }
-
-    private static Stream<Thread> threads(Bundle stopped, boolean disposable) {
         return Thread.getAllStackTraces().entrySet().stream()
-                .filter(thread -> DISPOSABLE.stream().anyMatch(thread.getKey().getName()::startsWith) == disposable)
+                .filter(thread -> DISPOSABLE.stream().noneMatch(thread.getKey().getName()::startsWith))
                 .filter(thread -> hasEntered(thread.getValue(), stopped))
-                .map(Map.Entry::getKey);
+                .map(thread -> thread.getKey().getName())
+                .findFirst();
     }
 
     /** A thread belongs to the bundle of its outermost frame, apart from those of the JDK and the support library. */

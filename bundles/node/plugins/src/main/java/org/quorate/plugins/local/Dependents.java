@@ -67,6 +67,16 @@ final class Dependents {
                 .findFirst();
     }
 
+    /** Returns the bundle of an immediate dependent that has all its services, but does not run. */
+    Optional<Bundle> stalled(List<ComponentState> components) {
+        return among(components)
+                .filter(component -> component.isActivating()
+                        || (component.dto().description.immediate
+                                && component.failure().isPresent()))
+                .map(ComponentState::bundle)
+                .findFirst();
+    }
+
     /** Describes a dependent that lacks a service. */
     Optional<String> unsatisfied(List<ComponentState> components, List<Map<String, Object>> standby) {
         return among(components)

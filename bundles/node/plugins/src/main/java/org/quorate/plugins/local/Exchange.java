@@ -263,28 +263,13 @@ final class Exchange {
         }
     }
 
-    /**
-     * Rolls back. Ends the process if a built-in dependent remains blocked by an abandoned call of a replacement: a call that began in the
-     * activation of a component keeps that component's lock.
-     */
+    /** Rolls back, and ends the process if the node does not recover. */
     private void restore(Exception cause, Gate gate) throws PluginException, InterruptedException {
-        // Afterwards, the old version runs classes of the same names.
-        var calls = successors.stream()
-                .filter(successor -> Lifecycle.isOwn(successor) && Bundles.isManaged(successor))
-                .filter(_ -> old.stream().noneMatch(Bundles::isStarted))
-                .collect(Collectors.toMap(successor -> successor, BlockedThreads::abandonedIn));
         rollBack();
-        var blocked = gate.activateDependents();
-        for (var successor : calls.entrySet()) {
-            if (successor.getValue().stream().anyMatch(Thread::isAlive)) {
-                var dependent = blocked.stream().filter(Lifecycle::isOwn).findFirst();
-                if (dependent.isEmpty()) {
-                    dependent = gate.awaitBuiltInDependents();
-                }
-                if (dependent.isPresent()) {
-                    throw abort(successor.getKey(), cause, "it blocks " + Bundles.name(dependent.get()));
-                }
-            }
+        var blocked = gate.awaitRecovery();
+        if (blocked.isPresent()) {
+            var rejected = (successors.isEmpty() ? old : successors).getFirst();
+            throw abort(rejected, cause, "it blocks " + Bundles.name(blocked.get()));
         }
     }
 

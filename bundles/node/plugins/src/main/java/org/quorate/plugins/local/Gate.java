@@ -87,7 +87,13 @@ final class Gate {
         }
         // A delayed component shows only on activation that it is already broken.
         dependents = findDependents(List.of());
-        dependents = findDependents(activateDependents());
+        var blocked = new ArrayList<Bundle>();
+        for (var bundle : dependents.bundles()) {
+            if (blocks(bundle)) {
+                blocked.add(bundle);
+            }
+        }
+        dependents = findDependents(blocked);
         faultless = rewired.stream()
                 .filter(bundle -> Health.fault(bundle).isEmpty())
                 .toList();
@@ -147,31 +153,36 @@ final class Gate {
         }
     }
 
-    /** Activates the dependents and updates their faults. Returns the bundles that block. */
-    List<Bundle> activateDependents() throws InterruptedException {
-        var blocked = new ArrayList<Bundle>();
-        for (var bundle : dependents.bundles()) {
-            try {
-                health.activate(bundle, dependents::isTested);
-            } catch (PluginException e) {
-                LOG.log(Level.DEBUG, "a dependent is blocked", e);
-                blocked.add(bundle);
-            }
+    /** Activates the components of a dependent and updates its faults. Returns whether it blocks. */
+    private boolean blocks(Bundle dependent) throws InterruptedException {
+        try {
+            health.activate(dependent, dependents::isTested);
+            return false;
+        } catch (PluginException e) {
+            LOG.log(Level.DEBUG, "a dependent is blocked", e);
+            return true;
         }
-        return blocked;
     }
 
-    /** Waits for the activation of the immediate components of built-in dependents. Returns a bundle in which one does not end. */
-    Optional<Bundle> awaitBuiltInDependents() throws InterruptedException {
+    /**
+     * Waits after a rollback until the built-in dependents run again, and returns one that does not. Only a restart of the process repairs
+     * it: a blocked call keeps the lock of the component that made it, and the component runtime has then skipped changes of that component.
+     */
+    Optional<Bundle> awaitRecovery() throws InterruptedException {
+        for (var bundle : dependents.bundles()) {
+            if (blocks(bundle) && Lifecycle.isOwn(bundle) && !health.isBooting()) {
+                return Optional.of(bundle);
+            }
+        }
+        if (health.isBooting()) {
+            return Optional.empty();
+        }
         var builtIn = dependents.bundles().stream().filter(Lifecycle::isOwn).toList();
         long deadline = System.nanoTime() + health.timeout().toNanos();
         while (true) {
-            var activating = components(builtIn).stream()
-                    .filter(ComponentState::isActivating)
-                    .map(ComponentState::bundle)
-                    .findFirst();
-            if (activating.isEmpty() || System.nanoTime() - deadline > 0) {
-                return activating;
+            var stalled = dependents.stalled(components(builtIn));
+            if (stalled.isEmpty() || System.nanoTime() - deadline > 0) {
+                return stalled;
             }
             Thread.sleep(POLL);
         }

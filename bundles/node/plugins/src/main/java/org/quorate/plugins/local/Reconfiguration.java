@@ -36,7 +36,13 @@ record Reconfiguration(Exchange.Framework framework, List<Bundle> plugins) {
         } catch (PluginException e) {
             health.delivery().ifPresent(ConfigurationDelivery::abandon);
             restart(undo);
-            gate.activateDependents();
+            var blocked = gate.awaitRecovery();
+            if (blocked.isPresent()) {
+                var reason = e.getMessage() + "; it blocks " + Bundles.name(blocked.get());
+                framework.trials().abort(List.of(), "a change of settings was refused: " + reason);
+                throw new PluginException(
+                        reason + ", so the node exits. It has the previous settings at its next start");
+            }
             throw e;
         }
     }
