@@ -43,13 +43,17 @@ class StorePluginUpdateTest {
             """;
 
     @SuppressWarnings("NullAway.Init")
+    private static Path directory;
+
+    @SuppressWarnings("NullAway.Init")
     private static Path jar;
 
     @SuppressWarnings("NullAway.Init")
     private static LoneNode node;
 
     @BeforeAll
-    static void start(@TempDir Path directory) throws Exception {
+    static void start(@TempDir Path temporary) throws Exception {
+        directory = temporary;
         jar = Files.createDirectories(directory.resolve("home/deploy")).resolve("store.jar");
         store("1.0.0").write(jar);
         node = LoneNode.start(directory, CONFIGURATION).awaitRing();
@@ -90,7 +94,7 @@ class StorePluginUpdateTest {
 
     private static TestPlugin store(String version) {
         return TestPlugin.of("com.example.store", version, BlockingStore.class)
-                .header("Rows", jar.resolveSibling("../rows").normalize().toString());
+                .header("Rows", directory.resolve("rows").toString());
     }
 
     private static void awaitLog(String version, String outcome) {
@@ -106,7 +110,7 @@ class StorePluginUpdateTest {
     private static void awaitWrite(String name) throws Exception {
         Await.within(Duration.ofMinutes(4), "the node accepts writes", () -> {
             if (!node.isRunning()) {
-                node = LoneNode.start(node.home().getParent(), CONFIGURATION);
+                node = LoneNode.start(directory, CONFIGURATION);
             }
             return node.shell("tree:mkdir " + name).exitCode() == 0;
         });
