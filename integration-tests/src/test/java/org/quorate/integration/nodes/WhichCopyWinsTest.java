@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes meet with different copies: after a stalled store, after fencing, and as a newcomer. */
+/** Real nodes meet with different copies: after a stalled store, after fencing, after a rescue, and as a newcomer. */
 @Tag("system")
 @Tag("safety")
 class WhichCopyWinsTest {
@@ -44,7 +45,7 @@ class WhichCopyWinsTest {
         machines.close();
     }
 
-    private void configureAndStart(int node, int nodes, String quorumOptions) throws IOException {
+    private void configureAndStart(int node, int nodes, String quorumOptions, String... options) throws IOException {
         var nodelist = IntStream.rangeClosed(1, nodes)
                 .mapToObj(id -> "node {\nname: n%1$d\nnodeid: %1$d\nring0_addr: %2$s\n}\n"
                         .formatted(id, machines.address(0, id)))
@@ -53,7 +54,7 @@ class WhichCopyWinsTest {
                 Files.createDirectories(machines.home(node).resolve("etc")).resolve("corosync.conf"),
                 "totem {\nversion: 2\ncluster_name: copies\nconfig_version: 1\ntransport: udpu\n}\nnodelist {\n"
                         + nodelist + "}\nquorum {\nprovider: corosync_votequorum\n" + quorumOptions + "}\n");
-        machines.start(node);
+        machines.start(node, options);
     }
 
     /** Waits until the node is writable with these members, and runs commands that print nothing. */
@@ -160,6 +161,45 @@ class WhichCopyWinsTest {
         Await.match("/state: ", () -> machines.shell(1, "tree:conflicts"));
         assertThat(machines.shell(1, "tree:cat state")).startsWith("later");
         assertThat(machines.shell(2, "tree:cat of-n1")).startsWith("kept");
+    }
+
+    /** The commands are the changes that Proxmox VE's HA daemons make. */
+    @Test
+    void theHostThatRescuedTheGuestsKeepsItsHaState() throws Exception {
+        var lock1 = "priv/lock/ha_agent_n1_lock";
+        var lock2 = "priv/lock/ha_agent_n2_lock";
+        var guest = "/qemu-server/100.conf";
+        for (int node = 1; node <= 3; node++) {
+            configureAndStart(node, 3, "", "--passive");
+        }
+        write(1, "1 2 3", "tree:put ready yes");
+        for (var path :
+                "priv priv/lock ha nodes nodes/n1 nodes/n2 nodes/n1/qemu-server nodes/n2/qemu-server".split(" ", -1)) {
+            machines.shell(1, "tree:mkdir " + path);
+        }
+        write(2, "1 2 3", "tree:put ha/resources.cfg 'vm: 100'", "tree:put nodes/n2" + guest + " 'memory: 64'");
+        write(2, "1 2 3", "tree:mkdir " + lock2, "tree:put ha/manager_status on-n2");
+        machines.kill(2);
+        machines.kill(3);
+        Await.match("Nodes: +1\n", () -> machines.pvecm(1, "status").output());
+        machines.done(1, "expected", "1");
+        write(1, "1", "tree:rm " + lock2, "tree:mkdir " + lock2, "tree:mv nodes/n2" + guest + " nodes/n1" + guest);
+        write(1, "1", "tree:put ha/manager_status on-n1", "tree:mkdir " + lock1);
+
+        machines.signal(1, "STOP");
+        try {
+            machines.start(2, "--passive");
+            machines.start(3, "--passive");
+            write(2, "2 3", "tree:rm " + lock2, "tree:mkdir " + lock2);
+            write(2, "2 3", "tree:put ha/manager_status again-on-n2", "tree:put of-n2 kept");
+        } finally {
+            machines.signal(1, "CONT");
+        }
+
+        Await.match("^kept", () -> machines.shell(1, "tree:cat of-n2"));
+        write(1, "1 2 3", "tree:touch " + lock1 + " " + Instant.now().getEpochSecond());
+        assertThat(machines.shell(1, "tree:cat ha/manager_status")).startsWith("on-n1");
+        assertThat(machines.shell(1, "tree:cat nodes/n1" + guest)).startsWith("memory: 64");
     }
 
     @Test

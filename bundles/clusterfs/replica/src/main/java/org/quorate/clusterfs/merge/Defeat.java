@@ -31,13 +31,14 @@ public record Defeat(
         boolean fenced,
         Tree winner,
         Provenance winnerProvenance,
-        Set<Integer> winners) {
+        Set<Integer> winners,
+        ForeignHa ha) {
     private static final int ID_DIGITS = 8;
 
     /** Returns the merge that follows. It has neither edits nor conflicts if the winner lacks nothing. */
     public Merge merge() {
         if (ownProvenance.origin() == Origin.OUTSIDE) {
-            return own.entries() > 1 ? notice(Reason.FOREIGN_COPY) : nothing();
+            return hasFiles() ? notice(Reason.FOREIGN_COPY) : nothing();
         }
         var ownLog = ownLog();
         var winnerLog = winnerProvenance.branches();
@@ -95,7 +96,11 @@ public record Defeat(
 
     /** Returns whether the replaced copy had a state that the winner never had, so that the history must keep a snapshot. */
     public boolean hasDiverged() {
-        return ownProvenance.origin() == Origin.OUTSIDE ? own.entries() > 1 : differs(true);
+        return ownProvenance.origin() == Origin.OUTSIDE ? hasFiles() : differs(true);
+    }
+
+    private boolean hasFiles() {
+        return own.entries() > 1 && !EmptyCopy.is(own);
     }
 
     /** Names the replaced copy; all nodes that had it use the same id. */

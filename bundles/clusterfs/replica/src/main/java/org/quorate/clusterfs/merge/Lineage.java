@@ -89,9 +89,10 @@ public record Lineage(
         }
         var branch = resumed.branch;
         var provenance = resumed.provenance.closedAt(tree.version());
-        if (reached > tree.version() || tree.version() <= 1 || (branch != null && !branch.leadsTo(tree))) {
+        if (reached > tree.version() || EmptyCopy.is(tree) || (branch != null && !branch.leadsTo(tree))) {
             // The database is not the one that the lineage describes, so it may lack what the lineage claims.
-            provenance = provenance.with(BranchLog.EMPTY).with(Attendance.UNKNOWN);
+            provenance =
+                    provenance.with(BranchLog.EMPTY).with(Attendance.UNKNOWN).with(AgentRun.NONE);
         }
         if (provenance.fork() > tree.version()) { // the database was replaced by an older one
             provenance = provenance.confirmed();

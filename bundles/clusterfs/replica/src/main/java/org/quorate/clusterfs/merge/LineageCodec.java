@@ -39,9 +39,10 @@ import org.quorate.clusterfs.tree.Names;
  * affiliation: | cluster name | list of (node name, id u32) | declared name |
  * accounts:    | list of (path, content) |
  *
- * logs:        | log | attendance | for each merge: log | for the takeover: log, attendance |
+ * logs:        | log | attendance | agents | for each merge: log | for the takeover: log, attendance, agents |
  * log:         | list of (id u64, after u64, up to u64, replayed u8) |
  * attendance:  | behind: list of u32 | fenced: list of u32 | unmerged: list of u32 | majority: list of u32 | time u32 |
+ * agents:      | version u64 | last u32 | since u32 |
  * </pre>
  *
  * Release 0.2.0 neither writes nor reads the addition, and release 0.3.0 not the logs. A takeover without a branch is only in the addition.
@@ -184,12 +185,16 @@ public final class LineageCodec {
             writeAll(out, new TreeSet<>(nodes), DataOutputStream::writeInt);
         }
         out.writeInt(attendance.majoritySeconds());
+        out.writeLong(provenance.agents().version());
+        out.writeInt(provenance.agents().lastSeconds());
+        out.writeInt(provenance.agents().sinceSeconds());
     }
 
     private static Provenance readRecords(DataInputStream in, Provenance provenance) throws IOException {
         return provenance
                 .with(readLog(in))
-                .with(new Attendance(readNodes(in), readNodes(in), readNodes(in), readNodes(in), in.readInt()));
+                .with(new Attendance(readNodes(in), readNodes(in), readNodes(in), readNodes(in), in.readInt()))
+                .with(new AgentRun(in.readLong(), in.readInt(), in.readInt()));
     }
 
     private static Set<Integer> readNodes(DataInputStream in) throws IOException {

@@ -12,7 +12,8 @@ import org.quorate.clusterfs.tree.Tree;
  *     copy with confirmed changes after this version has acknowledged changes that this one lacks.
  * @param ringEnds the last version that the copy had in each earlier ring, oldest first
  */
-public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLog branches, Attendance attendance) {
+public record Provenance(
+        Origin origin, long fork, List<Long> ringEnds, BranchLog branches, Attendance attendance, AgentRun agents) {
     /** Nothing is recorded: the database is empty, was imported, or was written by an older release. */
     public static final Provenance UNKNOWN = new Provenance(Origin.UNKNOWN, 0, List.of());
 
@@ -38,17 +39,22 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLo
 
     /** Creates a provenance as release 0.3.0 records it. */
     public Provenance(Origin origin, long fork, List<Long> ringEnds) {
-        this(origin, fork, ringEnds, BranchLog.EMPTY, Attendance.UNKNOWN);
+        this(origin, fork, ringEnds, BranchLog.EMPTY, Attendance.UNKNOWN, AgentRun.NONE);
     }
 
     /** Returns this provenance with another log of branches. */
     public Provenance with(BranchLog next) {
-        return new Provenance(origin, fork, ringEnds, next, attendance);
+        return new Provenance(origin, fork, ringEnds, next, attendance, agents);
     }
 
     /** Returns this provenance with another attendance. */
     public Provenance with(Attendance next) {
-        return new Provenance(origin, fork, ringEnds, branches, next);
+        return new Provenance(origin, fork, ringEnds, branches, next, agents);
+    }
+
+    /** Returns this provenance with another run of HA agents. */
+    public Provenance with(AgentRun next) {
+        return new Provenance(origin, fork, ringEnds, branches, attendance, next);
     }
 
     /** Ends the open segment of the log at a version. */
@@ -58,19 +64,19 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLo
 
     /** Returns this provenance with another origin. */
     public Provenance with(Origin next) {
-        return new Provenance(next, fork, ringEnds, branches, attendance);
+        return new Provenance(next, fork, ringEnds, branches, attendance, agents);
     }
 
     /** Records a fork, unless there is an earlier one. A version of 0 changes nothing. */
     public Provenance forkedAt(long version) {
         return version == 0 || (fork != 0 && fork <= version)
                 ? this
-                : new Provenance(origin, version, ringEnds, branches, attendance);
+                : new Provenance(origin, version, ringEnds, branches, attendance, agents);
     }
 
     /** Returns this provenance without a fork. */
     public Provenance confirmed() {
-        return new Provenance(origin, 0, ringEnds, branches, attendance);
+        return new Provenance(origin, 0, ringEnds, branches, attendance, agents);
     }
 
     /** Records that the version is raised, if that moves the copy to another ring. */
@@ -81,7 +87,7 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLo
         var ends = new ArrayList<>(ringEnds);
         ends.removeIf(end -> Tree.ring(end) >= Tree.ring(from));
         ends.add(from);
-        return new Provenance(origin, fork, ends, branches, attendance);
+        return new Provenance(origin, fork, ends, branches, attendance, agents);
     }
 
     /** Combines what two nodes know about the same copy. */
@@ -91,7 +97,8 @@ public record Provenance(Origin origin, long fork, List<Long> ringEnds, BranchLo
                         fork,
                         ringEnds.size() >= other.ringEnds.size() ? ringEnds : other.ringEnds,
                         branches.and(other.branches),
-                        attendance.and(other.attendance))
+                        attendance.and(other.attendance),
+                        agents.and(other.agents))
                 .forkedAt(other.fork);
     }
 

@@ -77,6 +77,7 @@ final class ThreeWay {
         written.sort(Comparator.comparing(Entry::path));
         written.forEach(this::written);
         edits.removeIf(this::isHalfOfAMove);
+        defeat.ha().replayed().forEach(this::replayRuntimeState);
         var merge = new Merge(defeat.id(), edits, conflicts, bases);
         // Other nodes skip what the log includes, so it must not get a change that this merge has left out.
         return delegated || !defeat.isCoveredBy(branch)
@@ -153,7 +154,7 @@ final class ThreeWay {
             edits.add(new Edit(path, unchanged ? found : base, wanted));
         } else if (!unchanged) {
             conflicts.add(new Conflict(path, theirs == null ? Reason.DELETED_BY_OTHERS : Reason.BOTH_CHANGED, wanted));
-        } else if (movesDestroyedGuest(path) || (defeat.fenced() && movesGuest(path))) {
+        } else if (movesDestroyedGuest(path) || (defeat.fenced() && movesGuest(path)) || movesPinnedGuest(path)) {
             conflicts.add(new Conflict(path, Reason.GUEST_ID, wanted));
         } else {
             edits.add(new Edit(path, found, wanted));
@@ -170,6 +171,23 @@ final class ThreeWay {
     private boolean movesGuest(String path) {
         var guest = GuestConfig.of(path);
         return guest != null && guestsDeleted.contains(guest.id()) && winner.find(path) == null;
+    }
+
+    private boolean movesPinnedGuest(String path) {
+        var guest = GuestConfig.of(path);
+        return guest != null
+                && defeat.ha().pins(guest.id())
+                && winner.find(path) == null
+                && winner.guests().config(guest.id()) != null;
+    }
+
+    /** Replaces the winner's entry whatever it contains. A lock comes first, because its holder's watchdog is running. */
+    private void replayRuntimeState(String path) {
+        var wanted = Content.of(own.find(path));
+        var found = Fingerprint.of(winner.find(path));
+        if (wanted.exists() && !wanted.fingerprint().equals(found)) {
+            edits.add(wanted.isDirectory() ? 0 : edits.size(), new Edit(path, found, wanted));
+        }
     }
 
     private boolean movesDestroyedGuest(String path) {

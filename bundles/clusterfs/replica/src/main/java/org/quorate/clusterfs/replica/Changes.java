@@ -94,6 +94,7 @@ final class Changes {
                 effects.add(new ReplicaEffect.Made(own, frame.count(), applied));
                 durability.applied(change, sender, effects);
                 survivorship.applied(applied, effects);
+                divergence.applied(applied, effects);
                 if (own) {
                     merger.made(change, applied, effects);
                 }

@@ -11,15 +11,19 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.merge.AgentRun;
 import org.quorate.clusterfs.merge.Attendance;
 import org.quorate.clusterfs.merge.Branch;
 import org.quorate.clusterfs.merge.BranchLog;
 import org.quorate.clusterfs.merge.Defeat;
+import org.quorate.clusterfs.merge.EmptyCopy;
+import org.quorate.clusterfs.merge.ForeignHa;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Lineage.Standing;
 import org.quorate.clusterfs.merge.Merge;
 import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.merge.Provenance.Origin;
+import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Ancestry;
@@ -32,13 +36,11 @@ import org.quorate.clusterfs.wire.Frame;
 final class Divergence {
     static final String FENCE_RECORDS = "ha/fenced/";
 
-    /** The version of a new pmxcfs database into which {@code corosync.conf} was imported. */
-    private static final long FRESH_PMXCFS_VERSION = 3;
-
     private final ReplicaState state;
     private final boolean standalone;
     private final Supplier<@Nullable Tree> beforeUnacknowledged;
     private final Origins origins;
+    private final AgentLocks agentLocks;
     private Lineage lineage;
     private boolean saved;
     private boolean withPmxcfs;
@@ -55,7 +57,12 @@ final class Divergence {
         this.standalone = setup.standalone();
         this.beforeUnacknowledged = setup.beforeUnacknowledged();
         this.origins = new Origins(setup.identity());
-        this.lineage = standalone ? Lineage.NEW.with(Provenance.UNKNOWN.with(Origin.OUTSIDE)) : setup.lineage();
+        var stored = setup.lineage().provenance();
+        this.agentLocks = new AgentLocks(setup.identity(), stored.agents());
+        // The machine may have lost power. If the run continues, another member or the next renewal shows that.
+        this.lineage = standalone
+                ? Lineage.NEW.with(Provenance.UNKNOWN.with(Origin.OUTSIDE))
+                : setup.lineage().with(stored.with(stored.agents().ended()));
     }
 
     Lineage lineage() {
@@ -258,6 +265,19 @@ final class Divergence {
                 .toList();
     }
 
+    /** Takes in a change that may concern the lock of an HA agent. */
+    void applied(Applied applied, Effects effects) {
+        var recorded = lineage.provenance().agents();
+        var next = standalone ? recorded : agentLocks.after(applied, recorded);
+        if (!next.equals(recorded)) {
+            update(lineage.with(lineage.provenance().with(next)), effects);
+        }
+    }
+
+    private AgentRun agents() {
+        return agentLocks.runOf(state.tree, lineage.provenance().agents());
+    }
+
     /** Stores another attendance. */
     void record(Attendance attendance, Effects effects) {
         if (!standalone) {
@@ -275,7 +295,7 @@ final class Divergence {
 
     /** What the node recorded in another cluster does not apply to this one. */
     private Lineage withoutForeignPast() {
-        return origin() == Origin.OUTSIDE && !Origins.isEmpty(state.tree) ? Lineage.NEW : lineage;
+        return origin() == Origin.OUTSIDE && !EmptyCopy.is(state.tree) ? Lineage.NEW : lineage;
     }
 
     private Lineage withoutBranch(Lineage last) {
@@ -315,7 +335,7 @@ final class Divergence {
 
     /** Adopts what the other holders know about this node's copy, which has won, and raises its version as the verdict requires. */
     void won(Verdict verdict, Effects effects) {
-        if (!standalone && !Origins.isEmpty(state.tree) && verdict.provenance().origin() != Origin.OUTSIDE) {
+        if (!standalone && !EmptyCopy.is(state.tree) && verdict.provenance().origin() != Origin.OUTSIDE) {
             update(origins.affiliated(withoutForeignPast().with(verdict.provenance()), state.tree), effects);
         }
         state.raise(state.tree.atLeast(verdict.minimumVersion()), effects);
@@ -327,7 +347,7 @@ final class Divergence {
         var own = state.tree;
         var winners = ids(verdict.synced());
         var next = withoutForeignPast();
-        var branch = Origins.isEmpty(own) ? null : next.branch();
+        var branch = EmptyCopy.is(own) ? null : next.branch();
         var ownLog = next.provenance().branches();
         for (var member : verdict.ancestries().entrySet()) {
             if (branch != null && !member.getKey().equals(state.self)) {
@@ -340,7 +360,7 @@ final class Divergence {
                 }
             }
         }
-        if (Origins.isEmpty(own)) { // a reinstalled node does not know what it had
+        if (EmptyCopy.is(own)) { // a reinstalled node does not know what it had
             next = next.forgetting(winner.version());
         }
         assert !lineage.provenance().branches().isOpen() : "a round ends the segment before the copies are compared";
@@ -352,7 +372,8 @@ final class Divergence {
                 verdict.fenced().contains(state.self),
                 winner,
                 verdict.provenance(),
-                winners);
+                winners,
+                foreignHa(winner, verdict));
         var merge = defeat.merge();
         var merges = new ArrayList<>(unfinished(next.merges(), verdict.provenance()));
         roundVersion = winner.version();
@@ -383,17 +404,36 @@ final class Divergence {
         return defeat.hasDiverged();
     }
 
+    /**
+     * Decides whose HA state stays. That is the winner's, unless an older member has kept the election from seeing that this side ran the
+     * guests. Safe: the winner's agents have not renewed a lock since the fork, or their locks have expired, so that side runs no service.
+     */
+    private ForeignHa foreignHa(Tree winner, Verdict verdict) {
+        var own = agents();
+        var theirs = agentLocks.runOf(winner, verdict.provenance().agents());
+        long fork = lineage.provenance().fork();
+        boolean ranGuests =
+                own.followsFork(fork) && (!theirs.followsFork(fork) || theirs.isExpiredAt(own.lastSeconds()));
+        return ranGuests && !verdict.agentsCompared()
+                ? ForeignHa.ofLoser(
+                        state.tree, state.self.nodeId(), origins.identity().nodeName())
+                : ForeignHa.ofWinner(state.tree, winner, theirs);
+    }
+
     /** Stores other pending merges. */
     void pending(List<Merge> merges, Effects effects) {
         update(lineage.with(merges), effects);
     }
 
-    Ancestry ancestry(Set<Integer> witnessed) {
+    Ancestry ancestry(Set<Integer> witnessed, int nowSeconds) {
         var directory = state.tree.find(FENCE_RECORDS);
         var records = directory == null ? List.<Entry>of() : state.tree.children(directory.inode());
         var origin = origin();
         return new Ancestry(
-                (origin == Origin.OUTSIDE ? Provenance.UNKNOWN : lineage.provenance()).with(origin),
+                (origin == Origin.OUTSIDE
+                                ? Provenance.UNKNOWN
+                                : lineage.provenance().with(agents().at(nowSeconds)))
+                        .with(origin),
                 origins.identity().nodeName(),
                 records.stream().collect(Collectors.toMap(Entry::name, Entry::version)),
                 majority,
@@ -411,9 +451,7 @@ final class Divergence {
         var tree = state.tree;
         var branch = lineage.branch();
         boolean outside = origin() == Origin.OUTSIDE;
-        if (standalone
-                || Origins.isEmpty(tree)
-                || (!outside && (branch == null || lineage.standing() != Standing.NEW))) {
+        if (standalone || EmptyCopy.is(tree) || (!outside && (branch == null || lineage.standing() != Standing.NEW))) {
             return tree;
         }
         Predicate<Member> unknown = member ->
@@ -421,8 +459,9 @@ final class Divergence {
         if (round.unheard().stream().anyMatch(unknown)) {
             return null;
         }
-        long shared =
-                outside || branch == null ? FRESH_PMXCFS_VERSION : branch.base().version();
+        long shared = outside || branch == null
+                ? EmptyCopy.SEEDED_VERSION
+                : branch.base().version();
         boolean yields = round.versionsOfOlderMembers().entrySet().stream()
                 .anyMatch(other -> unknown.test(other.getKey())
                         && other.getValue() > shared

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.quorate.clusterfs.merge.AgentRun;
 import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.merge.Provenance.Origin;
 import org.quorate.clusterfs.tree.Tree;
@@ -14,7 +15,8 @@ import org.quorate.clusterfs.wire.Ancestry;
 
 /**
  * Ranks the members' copies. The winner has the best {@linkplain Origin origin}; among those, it is not fenced; among those, it is not
- * behind a last survivor; among those, it has the highest version. Unless every member has sent its ancestry, only the version counts.
+ * behind a last survivor; among those, it has the highest version. A copy that has continued without a majority takes that
+ * winner's place if its {@link AgentRun} is better. Unless every member has sent its ancestry, only the version counts.
  * See {@code docs/design/majority.md}.
  *
  * @param summaries of at least one member
@@ -22,13 +24,42 @@ import org.quorate.clusterfs.wire.Ancestry;
 record Election(SortedMap<Member, TreeSummary> summaries, Map<Member, Ancestry> ancestries) {
     /** Returns the first member that has the winning copy. */
     Member leader() {
-        var best = summaries.firstKey();
-        for (var member : summaries.keySet()) {
-            if (outranks(member, best)) {
-                best = member;
-            }
-        }
-        return best;
+        var best = best(List.copyOf(summaries.keySet()));
+        var rescuers = summaries.keySet().stream()
+                .filter(member -> hasRescuedGuestsOf(member, best))
+                .toList();
+        return rescuers.isEmpty()
+                ? best
+                : best(rescuers.stream()
+                        .filter(member -> rescuers.stream()
+                                .noneMatch(other -> agents(other).outranks(agents(member))))
+                        .toList());
+    }
+
+    private Member best(List<Member> candidates) {
+        return candidates.stream()
+                .reduce((best, next) -> outranks(next, best) ? next : best)
+                .orElseThrow();
+    }
+
+    /**
+     * Returns whether Proxmox VE's HA has run the guests on one copy rather than on another. A replay cannot restore that state, because the
+     * agent would lose its lock meanwhile. Safe: the copy has a fork, so the other side replays all that it has acknowledged since.
+     */
+    private boolean hasRescuedGuestsOf(Member one, Member other) {
+        return comparesAgents()
+                && origin(one) == origin(other)
+                && agents(one).followsFork(provenance(one).fork())
+                && agents(one).outranks(agents(other));
+    }
+
+    /** Returns whether all members report and rank the runs of HA agents. */
+    boolean comparesAgents() {
+        return isRanked() && hasEvidence();
+    }
+
+    private AgentRun agents(Member member) {
+        return provenance(member).agents();
     }
 
     private boolean outranks(Member one, Member other) {

@@ -11,6 +11,11 @@ public interface Identity {
     /** Returns the name of this node, as fencing records have it. */
     String nodeName();
 
+    /** Returns the id of a configured node; empty if no node has that name. */
+    default OptionalInt nodeId(String name) {
+        return OptionalInt.empty();
+    }
+
     /** Returns the id of the node that a fencing record shows as switched off; empty if only its watchdog was awaited. */
     default OptionalInt switchedOff(Entry record) {
         return OptionalInt.empty();

@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.replica;
 
+import org.quorate.clusterfs.merge.EmptyCopy;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Lineage.Standing;
 import org.quorate.clusterfs.merge.Provenance.Origin;
@@ -8,15 +9,10 @@ import org.quorate.clusterfs.tree.Tree;
 
 /** Determines the {@link Origin} of this node's copy. */
 record Origins(Identity identity) {
-    /** Returns whether a copy has never been changed. */
-    static boolean isEmpty(Tree tree) {
-        return tree.version() <= 1;
-    }
-
     /** Returns the recorded origin, unless the copy or the node's configuration contradicts it. Never returns {@code UNKNOWN}. */
     Origin of(Tree tree, Lineage lineage) {
         var branch = lineage.branch();
-        if (isEmpty(tree) || isFromAnotherCluster(tree, lineage) || (branch != null && branch.isSeparated(tree))) {
+        if (EmptyCopy.is(tree) || isFromAnotherCluster(tree, lineage) || (branch != null && branch.isSeparated(tree))) {
             return Origin.OUTSIDE;
         }
         if (lineage.provenance().origin() != Origin.UNKNOWN) {

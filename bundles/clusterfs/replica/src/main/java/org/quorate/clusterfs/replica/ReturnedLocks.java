@@ -33,11 +33,17 @@ final class ReturnedLocks {
                     && Paths.isLock(entry.path())
                     && entry.writer() == state.self.nodeId()
                     && entry.inode() > forgotten
-                    && !isIn(state.tree, entry)) {
+                    && !isHeld(entry.path())) {
                 locks.add(entry);
                 dueNanos = effects.now().nanos();
             }
         }
+    }
+
+    /** Callers of the mount know a lock only by its path, so one that has acquired it again would lose it. */
+    private boolean isHeld(String path) {
+        var entry = state.tree.find(path);
+        return entry != null && entry.writer() == state.self.nodeId();
     }
 
     private static boolean isIn(Tree tree, Entry lock) {

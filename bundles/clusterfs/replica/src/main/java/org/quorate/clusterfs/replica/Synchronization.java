@@ -183,8 +183,10 @@ final class Synchronization {
                     "synchronisation continues without " + round.silent() + ", which sent no state; see its log"));
         }
         transfer.announce(effects);
-        effects.add(new ReplicaEffect.Send(
-                new Frame.Origin(effects.now().seconds(), state.epoch, divergence.ancestry(survivorship.witnessed()))));
+        effects.add(new ReplicaEffect.Send(new Frame.Origin(
+                effects.now().seconds(),
+                state.epoch,
+                divergence.ancestry(survivorship.witnessed(), effects.now().seconds()))));
         describeCopy(round, effects);
         state.armSync(effects);
     }

@@ -30,6 +30,7 @@ import org.quorate.clusterfs.wire.Ancestry;
  * @param fenced members whose copy is a fenced history
  * @param unmerged members that may have changes to replay
  * @param ancestries of the members that sent one
+ * @param agentsCompared whether the election has considered which side ran the guests
  */
 record Verdict(
         Member leader,
@@ -41,7 +42,8 @@ record Verdict(
         Provenance provenance,
         Set<Member> fenced,
         Set<Member> unmerged,
-        Map<Member, Ancestry> ancestries) {
+        Map<Member, Ancestry> ancestries,
+        boolean agentsCompared) {
 
     /** Evaluates what the members have sent, which must include a summary or a readable state. */
     static Verdict of(
@@ -83,7 +85,8 @@ record Verdict(
                 provenance,
                 fenced,
                 election.unmerged(leader, provenance.fork()),
-                ancestries);
+                ancestries,
+                election.comparesAgents());
     }
 
     /**

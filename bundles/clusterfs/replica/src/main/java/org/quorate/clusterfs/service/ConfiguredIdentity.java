@@ -39,17 +39,23 @@ final class ConfiguredIdentity implements Identity {
     }
 
     @Override
-    public OptionalInt switchedOff(Entry record) {
+    public OptionalInt nodeId(String name) {
         var active = configuration.get();
-        if (active == null
-                || STILL_ON.matcher(new String(record.content(), UTF_8)).find()) {
+        if (active == null) {
             return OptionalInt.empty();
         }
         return active.members().nodes().stream()
                 .filter(node ->
-                        new NodeIdentity(node.nodeId(), node.name()).name().equals(record.name()))
+                        new NodeIdentity(node.nodeId(), node.name()).name().equals(name))
                 .mapToInt(node -> node.nodeId())
                 .findFirst();
+    }
+
+    @Override
+    public OptionalInt switchedOff(Entry record) {
+        return STILL_ON.matcher(new String(record.content(), UTF_8)).find()
+                ? OptionalInt.empty()
+                : nodeId(record.name());
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.clusterfs.merge.AgentRun;
 import org.quorate.clusterfs.merge.Attendance;
 import org.quorate.clusterfs.merge.BranchLog;
 import org.quorate.clusterfs.merge.Provenance;
@@ -20,6 +21,7 @@ import org.quorate.clusterfs.tree.Names;
  * <pre>
  * | origin u32 | fork u64 | ring ends: list of u64 | node name | list of (node name, version u64) | majority: list of u32 | forgotten u64 |
  * | log | behind, fenced, unmerged, last majority: 4 lists of u32 | its time u32 | list of (node name, time u32) | witnessed: list of u32 |
+ * | HA agents: version u64, last u32, since u32 |
  * log: | list of (id u64, after u64, up to u64, replayed u8) |
  * </pre>
  * Release 0.3.0 sends and reads only the first line.
@@ -27,6 +29,7 @@ import org.quorate.clusterfs.tree.Names;
 final class AncestryCodec {
     private static final int FIXED_BYTES = 4 * Integer.BYTES + 2 * Long.BYTES;
 
+    private static final int AGENTS_BYTES = Long.BYTES + 2 * Integer.BYTES;
     private static final int SEGMENT_BYTES = 3 * Long.BYTES + 1;
 
     private AncestryCodec() {}
@@ -72,7 +75,7 @@ final class AncestryCodec {
         int times = evidence.fenceSeconds().keySet().stream()
                 .mapToInt(name -> 2 * Integer.BYTES + Names.encode(name).length)
                 .sum();
-        var out = ByteBuffer.allocate(log.remaining() + (numbers + 2) * Integer.BYTES + times)
+        var out = ByteBuffer.allocate(log.remaining() + (numbers + 2) * Integer.BYTES + times + AGENTS_BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(log);
         Stream.of(attendance.behind(), attendance.fenced(), attendance.unmerged(), attendance.majority())
@@ -80,7 +83,12 @@ final class AncestryCodec {
         out.putInt(attendance.majoritySeconds()).putInt(evidence.fenceSeconds().size());
         new TreeMap<>(evidence.fenceSeconds())
                 .forEach((node, seconds) -> putName(out, node).putInt(seconds));
-        return putNodes(out, evidence.witnessed()).flip();
+        var agents = provenance.agents();
+        return putNodes(out, evidence.witnessed())
+                .putLong(agents.version())
+                .putInt(agents.lastSeconds())
+                .putInt(agents.sinceSeconds())
+                .flip();
     }
 
     static ByteBuffer encode(BranchLog log) {
@@ -135,8 +143,9 @@ final class AncestryCodec {
             for (int left = length(in); left > 0; left--) {
                 seconds.put(name(in), in.getInt());
             }
-            return new Ancestry(
-                    provenance, node, fenced, majority, forgotten, new Ancestry.Evidence(seconds, nodes(in)));
+            var evidence = new Ancestry.Evidence(seconds, nodes(in));
+            var agents = new AgentRun(in.getLong(), in.getInt(), in.getInt());
+            return new Ancestry(provenance.with(agents), node, fenced, majority, forgotten, evidence);
         } catch (BufferUnderflowException _) {
             throw new MalformedException("message ends within its ancestry");
         }

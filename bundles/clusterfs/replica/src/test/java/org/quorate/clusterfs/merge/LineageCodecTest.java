@@ -23,14 +23,23 @@ class LineageCodecTest {
 
     private static final Provenance PROVENANCE = new Provenance(Provenance.Origin.CLUSTER, 3, List.of(2L))
             .with(BranchLog.EMPTY.with(new BranchLog.Segment(-7, 1, 2, false)))
-            .with(new Attendance(Set.of(2), Set.of(3), Set.of(4), Set.of(1, 2), 1000));
+            .with(new Attendance(Set.of(2), Set.of(3), Set.of(4), Set.of(1, 2), 1000))
+            .with(new AgentRun(2, 900, 800));
 
     private final Tree base = Trees.after(new Mkdir("dir"), new Create(NOT_UTF8));
     private final Tree own = Trees.after(base, new Write(NOT_UTF8, 0, new byte[] {1}), new Create("both"));
     private final Tree winner = Trees.after(base.inRing(8), new Mkdir("both"));
     private final Branch branch = Branch.from(base).joinedBy(List.of(2), base.version(), 1000);
     private final Merge merge = new Defeat(
-                    1, own, PROVENANCE.confirmed(), branch, false, winner, PROVENANCE.confirmed(), Set.of(3))
+                    1,
+                    own,
+                    PROVENANCE.confirmed(),
+                    branch,
+                    false,
+                    winner,
+                    PROVENANCE.confirmed(),
+                    Set.of(3),
+                    ForeignHa.NONE)
             .merge();
     private final Lineage lineage = new Lineage(
             Standing.MIXED,

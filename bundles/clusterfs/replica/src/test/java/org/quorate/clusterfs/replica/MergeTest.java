@@ -124,6 +124,19 @@ class MergeTest {
         assertThat(conflicts(tree)).isEmpty();
     }
 
+    @Test
+    void aLockThatTheLoserHasTakenAgainIsNotReleased() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        apply(group, 1, new Mkdir("priv"), new Mkdir("priv/lock"), new Mkdir("priv/lock/a"), new Mkdir("priv/lock/b"));
+        split(group);
+        apply(group, 1, new Delete("priv/lock/a"), new Delete("priv/lock/b"), new Mkdir("priv/lock/a"));
+
+        var tree = heal(group);
+
+        assertThat(tree.find("priv/lock/a")).isNotNull();
+        assertThat(tree.find("priv/lock/b")).isNull();
+    }
+
     private static SimulatedGroup guestMovedToNode1() {
         var group = splitWith("nodes/n1/qemu-server/keep", "nodes/n3/qemu-server/keep", ON_2);
         apply(group, 1, new Rename(ON_2, ON_1));

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.clusterfs.tree.Change.Create;
 import org.quorate.clusterfs.tree.Change.Delete;
+import org.quorate.clusterfs.tree.Change.Mkdir;
+import org.quorate.clusterfs.tree.Change.Write;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.Trees;
 
@@ -79,6 +81,67 @@ class OriginTest {
         assertThat(files(tree)).isEqualTo(before);
         assertThat(group.node(3).snapshots).isEqualTo(1);
         assertThat(conflicts(tree)).singleElement().asString().contains("not from this cluster");
+    }
+
+    /** Returns the database with which a host starts after Proxmox VE's {@code pvecm add}. */
+    private static Tree seed() {
+        return Trees.after(new Create("corosync.conf"), new Write("corosync.conf", 0, new byte[] {2}));
+    }
+
+    /** Starts node 1 with a standalone copy that has received {@code corosync.conf}, as after {@code pvecm create}. */
+    private static SimulatedGroup founded(int... nodes) {
+        var group = SimulatedGroup.of(nodes).configured();
+        group.node(1).reinstall(Trees.after(new Mkdir("priv"), new Mkdir("nodes"), new Create("corosync.conf")));
+        group.node(1).start();
+        return group.settle();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDatabaseWithOnlyTheConfigurationJoinsWithoutAConflict(boolean pmxcfs) {
+        var group = founded(1, 2);
+        group.node(1).crash();
+        group.node(1).original = pmxcfs;
+        group.node(1).start();
+        group.node(2).reinstall(seed());
+        group.node(2).start();
+
+        var tree = group.settle().agreed();
+
+        assertThat(conflicts(tree)).isEmpty();
+        assertThat(tree.find("nodes")).isNotNull();
+        assertThat(group.node(2).snapshots).isZero();
+    }
+
+    @Test
+    void newcomersWithOnlyTheConfigurationDoNotOutrankTheFounder() {
+        var group = founded(1, 2, 3);
+        group.forceQuorum(1);
+        put(group.settle(), 1, "ca.pem", "of the founder");
+        group.node(1).crash();
+        for (int id = 2; id <= 3; id++) {
+            group.node(id).reinstall(seed());
+            group.node(id).start();
+        }
+        for (int i = 0; i < 10; i++) {
+            put(group.settle(), 2, "ca.pem", "of the newcomers");
+        }
+
+        group.node(1).start();
+
+        assertThat(files(heal(group))).containsEntry("ca.pem", "of the founder");
+    }
+
+    @Test
+    void aNodeThatRestartsWithOnlyTheConfigurationKeepsItsLocks() {
+        var group = SimulatedGroup.of(1, 2, 3).configured().start();
+        apply(group, 3, new Mkdir("priv"), new Mkdir("priv/lock"), new Mkdir("priv/lock/held"));
+        group.node(3).crash();
+        group.node(3).reinstall(seed());
+
+        group.node(3).start();
+
+        assertThat(group.pass(2).agreed().find("priv/lock/held")).isNotNull();
     }
 
     @Test

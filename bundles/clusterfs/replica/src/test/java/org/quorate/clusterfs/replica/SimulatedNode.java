@@ -21,6 +21,7 @@ import org.quorate.clusterfs.tree.Guests;
 import org.quorate.clusterfs.tree.MalformedException;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeLoader;
+import org.quorate.clusterfs.wire.Ancestry;
 import org.quorate.clusterfs.wire.Bytes;
 import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.FrameCodec;
@@ -56,6 +57,11 @@ final class SimulatedNode {
 
     /** Whether it behaves as an older release: it sends no ancestry, and no member reads one. */
     boolean withoutAncestry;
+
+    /** Whether it sends only the part of its ancestry that release 0.3.0 knows. */
+    boolean withoutEvidence;
+
+    int clockErrorSeconds;
 
     /** The tree before a change of this node that the other members have not received. */
     @Nullable
@@ -152,7 +158,7 @@ final class SimulatedNode {
                     tree,
                     new Replica.Setup(resumed, original || standalone, this::beforeUnacknowledged, new Configuration()),
                     group.policy,
-                    group.now());
+                    now());
         } catch (MalformedException e) {
             throw new AssertionError("what was stored must load", e);
         }
@@ -255,8 +261,7 @@ final class SimulatedNode {
 
     private void send(Asked request) {
         pending.put(++count, request);
-        var parts = OperationCodec.encode(
-                new Operation.Make(request.change), group.now().seconds(), count);
+        var parts = OperationCodec.encode(new Operation.Make(request.change), now().seconds(), count);
         outbox.add(Bytes.join(parts));
     }
 
@@ -275,7 +280,7 @@ final class SimulatedNode {
     void process() {
         var event = deaf ? null : inbox.poll();
         if (event != null && !(original && isUnknownToOriginals(event))) {
-            replica.on(event, group.now()).forEach(this::perform);
+            replica.on(event, now()).forEach(this::perform);
         }
         acknowledge();
         reportBatch();
@@ -307,9 +312,9 @@ final class SimulatedNode {
         }
         for (var timer : ReplicaTimer.values()) {
             var armed = timers.get(timer);
-            if (alive && armed != null && armed.deadlineNanos <= group.now().nanos()) {
+            if (alive && armed != null && armed.deadlineNanos <= now().nanos()) {
                 timers.remove(timer);
-                replica.on(new ReplicaEvent.TimerExpired(timer, armed.token), group.now())
+                replica.on(new ReplicaEvent.TimerExpired(timer, armed.token), now())
                         .forEach(this::perform);
                 acknowledge();
             }
@@ -323,6 +328,18 @@ final class SimulatedNode {
             when original -> send(new Frame.State(time, epoch, tree().index().bytes()));
             case ReplicaEffect.Send(Frame.Origin _), ReplicaEffect.Send(Frame.Transfer _)
             when original || withoutAncestry -> {}
+            case ReplicaEffect.Send(Frame.Origin(int time, var epoch, var all))
+            when withoutEvidence ->
+                send(new Frame.Origin(
+                        time,
+                        epoch,
+                        new Ancestry(
+                                all.provenance(),
+                                all.node(),
+                                all.fenceRecords(),
+                                all.majority(),
+                                all.forgotten(),
+                                null)));
             case ReplicaEffect.Send(Frame.Summary _) when original -> {}
             case ReplicaEffect.Send(Frame.State _) when original -> {} // it has sent it at once
             case ReplicaEffect.Send(Frame.Bundle(int time, var epoch, var entries))
@@ -331,8 +348,7 @@ final class SimulatedNode {
             case ReplicaEffect.Reply(var receivers, var frame) ->
                 receivers.forEach(receiver -> group.reply(this, receiver, Bytes.join(FrameCodec.encode(frame))));
             case ReplicaEffect.Submit(var operation) ->
-                outbox.add(
-                        Bytes.join(OperationCodec.encode(operation, group.now().seconds(), ++count)));
+                outbox.add(Bytes.join(OperationCodec.encode(operation, now().seconds(), ++count)));
             case ReplicaEffect.Made(boolean own, long made, var applied) -> {
                 written = applied.after();
                 group.log.add(this + " made " + applied.put() + " " + applied.error());
@@ -379,7 +395,7 @@ final class SimulatedNode {
             }
             case ReplicaEffect.Merged result -> merged.add(result);
             case ReplicaEffect.Arm(var timer, long token, long delay) ->
-                timers.put(timer, new Armed(token, group.now().nanos() + delay));
+                timers.put(timer, new Armed(token, now().nanos() + delay));
             case ReplicaEffect.Moved(var from, var to, var why) -> {
                 group.log.add(this + " " + from + " -> " + to + ": " + why);
                 if (to == Mode.SYNCED) {
@@ -461,6 +477,11 @@ final class SimulatedNode {
         }
 
         @Override
+        public OptionalInt nodeId(String name) {
+            return OptionalInt.of(Integer.parseInt(name.substring(1)));
+        }
+
+        @Override
         public OptionalInt switchedOff(Entry record) {
             return OptionalInt.of(Integer.parseInt(record.name().substring(1)));
         }
@@ -487,5 +508,10 @@ final class SimulatedNode {
     public String toString() {
         return "node " + id + " (" + replica.mode() + ", version "
                 + replica.tree().version() + ")";
+    }
+
+    Moment now() {
+        var now = group.now();
+        return new Moment(now.nanos(), now.seconds() + clockErrorSeconds);
     }
 }
