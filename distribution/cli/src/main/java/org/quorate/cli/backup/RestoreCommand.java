@@ -15,7 +15,6 @@ import org.quorate.launcher.FileTrees;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
 import org.quorate.launcher.HomeReplacement;
-import org.quorate.launcher.PmxcfsLock;
 import org.quorate.launcher.StartException;
 import org.quorate.spi.store.StoreException;
 import picocli.CommandLine.Command;
@@ -132,7 +131,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try (var _ = HomeLock.tryTake(directories)
                         .orElseThrow(() -> StartException.environment(PROGRAM + ": the node in " + home
                                 + " is running; stop it first, for example with 'systemctl stop quorate'"));
-                var _ = PmxcfsLock.take(home.resolve("db/config.db"))) {
+                var _ = Databases.reserve(home.resolve("db/config.db"))) {
             try {
                 var staged = replacement.begin();
                 var tree = extract(staged);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.cli.transfer.Databases;
 import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
@@ -72,7 +73,9 @@ public record Installation(Optional<Path> copy, boolean pending) {
             write(items, copy);
             conversion.cluster().write(command, staged);
             if (ownsDatabase) { // a running standalone node would start the cluster's services by itself
-                try (var store = TreeFile.open(home.resolve("db/config.db"))) {
+                var database = home.resolve("db/config.db");
+                try (var _ = Databases.reserve(database);
+                        var store = TreeFile.open(database)) {
                     store.commit(merge(command, Rows.load(store), items).changes(), Durability.POWER);
                 }
             }

@@ -1,5 +1,6 @@
 package org.quorate.cli.transfer;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,8 @@ import org.quorate.clusterfs.service.Rows;
 import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.FileTrees;
+import org.quorate.launcher.PmxcfsLock;
+import org.quorate.launcher.StartException;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
@@ -20,6 +23,18 @@ public final class Databases {
     /** Reads and validates the state at one moment, including SQLite's log. The file may be in use. */
     public static Tree read(Path file) throws StoreException {
         return Rows.tree(TreeFile.read(file), file.toString());
+    }
+
+    /** Fails if a database may be in use, and keeps pmxcfs from it until the result is closed. Call it before changing or moving one. */
+    public static Closeable reserve(Path file) throws StartException, IOException {
+        var lock = PmxcfsLock.take(file);
+        try {
+            TreeFile.checkNoOtherWriter(file);
+            return lock;
+        } catch (StoreException e) {
+            lock.close();
+            throw StartException.environment(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Writes a new database that a node or pmxcfs can open. The file appears only when it is complete. */

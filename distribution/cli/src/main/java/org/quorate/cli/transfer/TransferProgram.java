@@ -19,7 +19,6 @@ import org.quorate.clusterfs.sqlite.TreeFile;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.HomeDirectories;
 import org.quorate.launcher.HomeLock;
-import org.quorate.launcher.PmxcfsLock;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.home.TreeImport;
 import org.quorate.provisioning.home.TreeItem;
@@ -194,7 +193,7 @@ public abstract class TransferProgram implements Callable<Integer> {
             throws StartException, StoreException, IOException {
         TreeImport.of(Files.exists(file) ? Databases.read(file) : Tree.empty(), items, problems);
         refuse(problems);
-        try (var _ = PmxcfsLock.take(file);
+        try (var _ = Databases.reserve(file);
                 var store = TreeFile.open(file)) {
             var merge = TreeImport.of(Rows.load(store), items, problems);
             refuse(problems);

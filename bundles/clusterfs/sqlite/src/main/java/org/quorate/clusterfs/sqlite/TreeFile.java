@@ -3,10 +3,8 @@ package org.quorate.clusterfs.sqlite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 import org.quorate.spi.store.Durability;
 import org.quorate.spi.store.StoreChange;
 import org.quorate.spi.store.StoreException;
@@ -14,20 +12,15 @@ import org.quorate.spi.store.StoredEntry;
 import org.quorate.spi.store.TreeStore;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
-import org.sqlite.SQLiteErrorCode;
 
-/** A file with a tree, for programs beside the node. */
+/**
+ * Gives programs other than the node access to a {@code config.db}.
+ *
+ * <p>pmxcfs holds no SQLite locks, so any other connection to its database believes that it is alone, and damages the log or its index.
+ * Therefore a reader opens only a copy, and a writer first looks for other writers without SQLite.
+ */
 public final class TreeFile implements TreeStore, AutoCloseable {
-    /** What SQLite answers if it would have to write to read: a log is left behind, and must be brought in. */
-    private static final Set<SQLiteErrorCode> NEEDS_WRITING =
-            Set.of(SQLiteErrorCode.SQLITE_READONLY, SQLiteErrorCode.SQLITE_CANTOPEN);
-
     private static final int BUSY_TIMEOUT_MILLIS = 2000;
-
-    /** Where the header of a file says how it is written, and that it is so with a log. */
-    private static final int WRITE_VERSION = 18;
-
-    private static final int BY_LOG = 2;
 
     private final SqliteFile file;
 
@@ -35,16 +28,31 @@ public final class TreeFile implements TreeStore, AutoCloseable {
         this.file = file;
     }
 
-    /** Opens it for this process alone, and makes it if there is none. */
+    /** Opens a database for this process alone, and creates it if necessary. Fails if it is in use. */
     public static TreeFile open(Path path) throws StoreException {
         if (Files.exists(path)) {
-            checkUnused(path);
+            checkNoOtherWriter(path);
+            checkUnlocked(path);
         }
         return new TreeFile(SqliteFile.open(path));
     }
 
-    /** A pmxcfs that runs would not see what is changed below it, and it knows other locks than a node of ours. */
-    private static void checkUnused(Path path) throws StoreException {
+    /** Fails if another process has a database open for writing. Does not open the database, which need not exist. */
+    public static void checkNoOtherWriter(Path path) throws StoreException {
+        try {
+            var writer = Files.exists(path) ? OtherWriters.find(path).orElse(null) : null;
+            if (writer != null) {
+                throw new StoreException(path + ": is in use by process " + writer.pid()
+                        + writer.info().command().map(name -> " (" + name + ")").orElse("")
+                        + "; stop that program");
+            }
+        } catch (IOException e) {
+            throw new StoreException(path + ": cannot be read (" + e + "); check its permissions", e);
+        }
+    }
+
+    /** Finds the users that take SQLite's locks, also if their processes are hidden from this one. */
+    private static void checkUnlocked(Path path) throws StoreException {
         var config = new SQLiteConfig();
         config.setLockingMode(SQLiteConfig.LockingMode.EXCLUSIVE);
         config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
@@ -59,17 +67,20 @@ public final class TreeFile implements TreeStore, AutoCloseable {
         }
     }
 
-    /** All rows at one moment. The file stays as it is, and may be in use by a node. */
+    /**
+     * Returns all rows at one moment, from a temporary copy. Another process may be writing the database, with or without locks. This
+     * process must not have it open, because closing any descriptor of a file releases all of the process's locks on it.
+     */
     public static List<StoredEntry> read(Path path) throws StoreException {
         if (!Files.isRegularFile(path)) {
             throw new StoreException(path + ": is not a file; specify the config.db of a node, or a directory");
         }
-        try {
-            return isAtRest(path) ? readCopy(path) : load(path, path, true);
+        if (!Files.isReadable(path)) {
+            throw new StoreException(path + ": cannot be read; check its permissions, or run the command as root");
+        }
+        try (var copy = PrivateCopy.of(path)) {
+            return load(copy.file(), path);
         } catch (SQLException e) {
-            if (NEEDS_WRITING.contains(SQLiteErrorCode.getErrorCode(e.getErrorCode() & 0xFF))) {
-                return readCopy(path);
-            }
             throw SqliteFile.failure(path, "cannot be read", e);
         }
     }
@@ -90,60 +101,16 @@ public final class TreeFile implements TreeStore, AutoCloseable {
         }
     }
 
-    /** A file that is written by way of a log, and that nobody has open: SQLite would leave files beside it if it read it in place. */
-    private static boolean isAtRest(Path path) throws StoreException {
-        try (var in = Files.newInputStream(path)) {
-            var header = in.readNBytes(WRITE_VERSION + 1);
-            return header.length > WRITE_VERSION
-                    && header[WRITE_VERSION] == BY_LOG
-                    && Files.notExists(path.resolveSibling(path.getFileName() + "-shm"));
-        } catch (IOException e) {
-            throw new StoreException(path + ": cannot be read (" + e + "); check its permissions", e);
-        }
-    }
-
-    private static List<StoredEntry> load(Path path, Path name, boolean readOnly) throws SQLException, StoreException {
+    private static List<StoredEntry> load(Path copy, Path name) throws SQLException, StoreException {
         var config = new SQLiteConfig();
-        config.setReadOnly(readOnly);
-        config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.OFF);
         var source = new SQLiteDataSource(config);
-        source.setUrl("jdbc:sqlite:" + path.toAbsolutePath());
-        try (Connection connection = source.getConnection()) {
-            connection.setAutoCommit(false); // one transaction, of one moment
+        source.setUrl("jdbc:sqlite:" + copy.toAbsolutePath());
+        try (var connection = source.getConnection()) {
             if (!Schema.check(connection, name.toString())) {
                 throw new StoreException(name + ": is empty; specify a config.db with content");
             }
             return SqliteFile.load(connection, name);
-        }
-    }
-
-    private static List<StoredEntry> readCopy(Path path) throws StoreException {
-        try {
-            var folder = Files.createTempDirectory("quorate-tree");
-            var copy = folder.resolve("config.db");
-            try {
-                for (var suffix : List.of("", "-wal", "-journal")) {
-                    var part = path.resolveSibling(path.getFileName() + suffix);
-                    if (Files.exists(part)) {
-                        try (var in = Files.newInputStream(part)) { // the copy is writable even if the original is not
-                            Files.copy(in, copy.resolveSibling(copy.getFileName() + suffix));
-                        }
-                    }
-                }
-                return load(copy, path, false);
-            } finally {
-                try (var parts = Files.list(folder)) {
-                    for (var part : parts.toList()) {
-                        Files.delete(part);
-                    }
-                }
-                Files.delete(folder);
-            }
-        } catch (IOException e) {
-            throw new StoreException(
-                    path + ": cannot be copied for reading (" + e + "); check permissions and free space", e);
-        } catch (SQLException e) {
-            throw SqliteFile.failure(path, "cannot be read", e);
         }
     }
 
