@@ -12,6 +12,7 @@ final class MountProtection implements AutoCloseable {
     private @Nullable MountGuard guard;
     private boolean started;
     private boolean closed;
+    private boolean held;
 
     /** Protects the directory now, or as soon as it becomes usable. Does nothing on later calls, or if this user cannot mount. */
     synchronized void start(Path directory) {
@@ -22,6 +23,11 @@ final class MountProtection implements AutoCloseable {
         if (!attempt(directory)) {
             Thread.ofVirtual().name("mount-protection").start(() -> retry(directory));
         }
+    }
+
+    /** Notes that the launcher holds the mount, which may therefore have no server. */
+    synchronized void setHeld() {
+        held = true;
     }
 
     private void retry(Path directory) {
@@ -37,7 +43,7 @@ final class MountProtection implements AutoCloseable {
     /** Returns false if another attempt is needed. */
     private synchronized boolean attempt(Path directory) {
         if (started && !closed && guard == null) {
-            guard = MountGuard.protect(directory).orElse(null);
+            guard = MountGuard.protect(directory, held).orElse(null);
         }
         return !started || closed || guard != null;
     }

@@ -110,7 +110,7 @@ final class NodeFramework {
         // The resolver prefers this export to the equal one of the API bundle, so that bundles use the launcher's
         // classes.
         properties.put(
-                Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, NodeLifecycle.class.getPackageName() + ";version=1.0.0");
+                Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, NodeLifecycle.class.getPackageName() + ";version=1.1.0");
         // The home is locked. After a blocked shutdown, the previous framework of this process would still hold this
         // lock.
         properties.put("felix.cache.locking", "false");

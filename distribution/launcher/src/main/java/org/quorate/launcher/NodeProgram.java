@@ -129,7 +129,8 @@ public final class NodeProgram {
                 : BundleSettings.read(distribution, options.home(), options.safeMode());
         options.home().create();
         var features = request.selectFeatures(distribution);
-        try (HomeLock lock = HomeLock.take(options.home())) {
+        try (HomeLock lock = HomeLock.take(options.home());
+                var _ = proxmox ? null : PmxcfsLock.take(options.home())) { // ProxmoxMode holds it across restarts
             if (options.hasOwnRing()) {
                 ConfigurationCheck.bindable(members.orElseThrow());
             }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.clusterfs.fuse.kernel.LockFile;
 
-/** The lock that pmxcfs holds next to its database, for commands that write the database of a stopped node. */
+/** The lock that pmxcfs holds next to its database, for programs that write such a database. */
 public final class PmxcfsLock {
     /** The name of the lock file. */
     public static final String FILE = ".pmxcfs.lockfile";
@@ -15,7 +15,16 @@ public final class PmxcfsLock {
 
     /** Keeps pmxcfs from a database until the result is closed. Does nothing without a lock file. */
     public static Closeable take(Path database) throws StartException, IOException {
-        var file = (Files.exists(database) ? database.toRealPath() : database).resolveSibling(FILE);
+        return take(database, (Files.exists(database) ? database.toRealPath() : database).resolveSibling(FILE));
+    }
+
+    /** Keeps pmxcfs from a home's directory {@code db}, which can be a link to that of pmxcfs. Does nothing without a lock file. */
+    static Closeable take(HomeDirectories home) throws StartException, IOException {
+        var database = home.root().resolve("db/config.db");
+        return take(database, database.resolveSibling(FILE));
+    }
+
+    private static Closeable take(Path database, Path file) throws StartException, IOException {
         if (Files.notExists(file)) {
             return () -> {};
         }

@@ -24,11 +24,13 @@ import org.quorate.node.mode.PassiveMode;
 final class ProxmoxMode implements AutoCloseable {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LOCK_PAUSE = Duration.ofMillis(100);
+    private static final Path RESTART_FLAG = Path.of("/run/pve-cluster/cfs-restart-flag");
 
     private final NodeRequest request;
     private final HomeDirectories home;
     private final MountProtection mount;
     private final Path ringUnit;
+    private final Optional<HeldEndpoints> endpoints;
     private @Nullable LockFile lock;
 
     /** Whether the current start runs the ring. */
@@ -46,6 +48,11 @@ final class ProxmoxMode implements AutoCloseable {
         this.request = request;
         this.home = new HomeDirectories(request.home());
         this.mount = mount;
+        var places = new HeldEndpoints.Places(request.mount(), "pve2", Path.of("/run/quorate-pve"));
+        this.endpoints = SystemdStore.find()
+                .filter(_ -> request.dropIn().proxmox())
+                .map(store -> new HeldEndpoints(store, places));
+        endpoints.ifPresent(_ -> mount.setHeld());
     }
 
     /** Locks the database, and returns the options that it calls for. The consumer receives messages for the log. */
@@ -55,6 +62,21 @@ final class ProxmoxMode implements AutoCloseable {
             return options;
         }
         lock();
+        boolean restarting = openEndpoints() || Files.exists(RESTART_FLAG);
+        var selected = selectEngine(options, report);
+        endpoints.ifPresent(held -> {
+            held.setRestarting(restarting && !selected.engine().equals(PassiveMode.NO_ENGINE));
+            NodeLifecycle.current().setEndpoints(held);
+        });
+        return selected;
+    }
+
+    /** Lets callers wait from now on. Returns whether the previous process has left endpoints. */
+    private boolean openEndpoints() {
+        return endpoints.map(HeldEndpoints::open).orElse(false);
+    }
+
+    private NodeOptions selectEngine(NodeOptions options, Consumer<String> report) throws StartException {
         hasRing = false;
         if (options.pinned()) {
             return options;
@@ -109,6 +131,7 @@ final class ProxmoxMode implements AutoCloseable {
     private synchronized boolean run(String step, NodeOptions running) throws StartException {
         switch (step) {
             case "release" -> {
+                endpoints.ifPresent(HeldEndpoints::release);
                 mount.suspend();
                 close();
                 return false;
@@ -116,6 +139,8 @@ final class ProxmoxMode implements AutoCloseable {
             case "acquire" -> {
                 lock();
                 running.mount().ifPresent(mount::start);
+                openEndpoints();
+                endpoints.ifPresent(held -> held.setRestarting(false)); // the ring has continued
                 var rules = new PmxcfsRules(
                         home, request.name(), Logger.getLogger(getClass().getName())::warning);
                 return !running.pinned() && rules.apply() == running.alone();

@@ -41,7 +41,7 @@ interface SystemLog {
 
         @Override
         public void send(int facility, int priority, String text) throws IOException {
-            UnixDatagrams.send(
+            UnixSockets.send(
                     path.toAbsolutePath().toString(),
                     "<" + (facility * 8 + priority) + ">quorate["
                             + ProcessHandle.current().pid() + "]: "

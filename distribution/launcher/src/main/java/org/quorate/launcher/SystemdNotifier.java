@@ -10,7 +10,7 @@ import org.quorate.threads.Supervised;
 
 /** Sends the node's state to systemd. {@code bin/quorate} moves systemd's variables into system properties, so that no child inherits them. */
 final class SystemdNotifier implements Consumer<String> {
-    private static final String SOCKET = "quorate.notify.socket";
+    static final String SOCKET = "quorate.notify.socket";
     private static final String WATCHDOG_MICROS = "quorate.watchdog.usec";
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
@@ -56,7 +56,7 @@ final class SystemdNotifier implements Consumer<String> {
     @Override
     public synchronized void accept(String notification) {
         try {
-            UnixDatagrams.send(socket, notification);
+            UnixSockets.send(socket, notification);
             failing = false;
         } catch (IOException e) {
             if (!failing) {

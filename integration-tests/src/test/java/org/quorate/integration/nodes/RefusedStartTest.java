@@ -67,6 +67,22 @@ class RefusedStartTest {
     }
 
     @Test
+    void theDatabaseOfARunningPmxcfsIsNotOpened() throws Exception {
+        var data = Files.createDirectories(folder.resolve("pve-cluster"));
+        var home = Files.createDirectories(folder.resolve("home"));
+        Files.createSymbolicLink(home.resolve("db"), data);
+        Files.writeString(data.resolve("config.db"), "ends a node that opens it".repeat(20));
+        var lock = data.resolve(".pmxcfs.lockfile").toString();
+        var quorate = Program.ofDistribution().path().toString();
+
+        var result = new Program(Path.of("flock"))
+                .run("--close", lock, quorate, "node", "--home", home.toString(), "--local");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("is in use by pmxcfs");
+    }
+
+    @Test
     void aBrokenDatabaseStopsTheNodeWithOneLine() throws Exception {
         var database = folder.resolve("home/db/config.db");
         Files.createDirectories(database.getParent());

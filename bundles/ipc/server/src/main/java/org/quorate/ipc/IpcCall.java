@@ -23,6 +23,7 @@ enum IpcCall {
     EVENTFD,
     EVENTFD_READ,
     EVENTFD_WRITE,
+    FCNTL,
     GETEUID,
     GETGRNAM_R,
     GETPAGESIZE,

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.threads.Supervised;
 
@@ -59,8 +60,17 @@ public final class IpcServer implements AutoCloseable {
 
     /** Starts to serve a socket. If that is not possible, logs the reason and returns empty. */
     public static Optional<IpcServer> start(String name, IpcService service) {
+        return start(name, service, OptionalInt.empty());
+    }
+
+    /**
+     * Starts to serve a socket. If that is not possible, logs the reason and returns empty.
+     *
+     * @param listening the descriptor of a socket that already listens, and stays open; its waiting clients are served too
+     */
+    public static Optional<IpcServer> start(String name, IpcService service, OptionalInt listening) {
         try {
-            var server = start(name, service, Limits.DEFAULT);
+            var server = start(name, service, Limits.DEFAULT, listening);
             LOG.log(Level.INFO, "ipc {0}: listening", name);
             return Optional.of(server);
         } catch (IOException e) {
@@ -70,10 +80,16 @@ public final class IpcServer implements AutoCloseable {
     }
 
     static IpcServer start(String name, IpcService service, Limits limits) throws IOException {
+        return start(name, service, limits, OptionalInt.empty());
+    }
+
+    static IpcServer start(String name, IpcService service, Limits limits, OptionalInt listening) throws IOException {
         SharedWords.checkPlatform();
-        var socket = UnixSocket.create();
+        var socket = listening.isPresent() ? UnixSocket.duplicate(listening.getAsInt()) : UnixSocket.create();
         try {
-            socket.listen(name);
+            if (listening.isEmpty()) {
+                socket.listen(name);
+            }
             RingDirectory.removeStale(limits.directory());
             var server = new IpcServer(name, service, limits, socket);
             server.acceptor.start();

@@ -20,9 +20,19 @@ record UnixSocket(int descriptor) implements AutoCloseable {
     private static final int SOL_SOCKET = 1;
     private static final int SO_PEERCRED = 17;
     private static final int MSG_NOSIGNAL = 0x4000;
+    private static final int F_SETFL = 4;
+    private static final int F_DUPFD_CLOEXEC = 1030;
+    private static final int O_NONBLOCK = 04000;
 
     static UnixSocket create() throws IOException {
         return new UnixSocket(IpcCall.SOCKET.checked(AF_UNIX, SOCK_STREAM | IpcCall.NONBLOCKING_PRIVATE, 0));
+    }
+
+    /** Duplicates the descriptor of a socket that stays open when the result is closed. */
+    static UnixSocket duplicate(int descriptor) throws IOException {
+        var socket = new UnixSocket(IpcCall.FCNTL.checked(descriptor, F_DUPFD_CLOEXEC, 0));
+        IpcCall.FCNTL.call(socket.descriptor, F_SETFL, O_NONBLOCK); // systemd may have cleared it
+        return socket;
     }
 
     /** The padding of the address is part of the name. */

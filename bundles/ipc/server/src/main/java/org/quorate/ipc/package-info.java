@@ -1,6 +1,6 @@
 /** A server for libqb's local IPC over shared memory. Clients are untrusted. */
 @Export(attribute = "x-internal:=true")
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.ipc;
 

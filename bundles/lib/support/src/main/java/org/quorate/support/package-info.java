@@ -4,7 +4,7 @@
  * <p>Exported for Quorate's own bundles only; not a contract.
  */
 @Export(substitution = Substitution.NOIMPORT, attribute = "x-internal:=true")
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.support;
 

@@ -38,7 +38,7 @@ final class AttributeChanges {
         long inode = NodeView.inode(set.node());
         var path = tree.path(inode);
         if (path.isEmpty()) {
-            return TreeChanges.failed(Errno.ESTALE);
+            return TreeChanges.now(view.gone(tree, set.node()));
         }
         if (set.has(SetAttributes.SIZE) && Long.compareUnsigned(set.size(), tree.maxFileBytes()) > 0) {
             return TreeChanges.failed(Errno.EFBIG);
@@ -66,6 +66,6 @@ final class AttributeChanges {
     private Response attributes(ClusterTree tree, long inode) {
         return tree.entry(inode)
                 .<Response>map(entry -> view.attributesOf(tree, entry))
-                .orElse(new Response.Failed(Errno.ESTALE));
+                .orElseGet(() -> view.gone(tree, NodeView.node(inode)));
     }
 }

@@ -26,18 +26,30 @@ final class FileChanges {
 
     private final Handles handles;
     private final Truncations truncations;
+    private final RemovedNodes removed;
     private final OwnChanges own;
 
-    FileChanges(Handles handles, OwnChanges own) {
+    FileChanges(Handles handles, RemovedNodes removed, OwnChanges own) {
+        this.removed = removed;
         this.handles = handles;
         this.truncations = handles.truncations();
         this.own = own;
     }
 
     Response open(ClusterTree tree, Request.Open open) {
-        return tree.entry(NodeView.inode(open.node()))
-                .map(entry -> open(tree, entry, open.flags()))
-                .orElse(new Response.Failed(Errno.ESTALE));
+        // A reader gets the successor of a replaced file, because the kernel repeats an open only once.
+        boolean reads = (open.flags() & (O_ACCMODE | O_TRUNC)) == 0;
+        while (true) {
+            var entry = reads ? removed.current(tree, open.node()) : tree.entry(NodeView.inode(open.node()));
+            if (entry.isEmpty()) {
+                return removed.error(tree, open.node());
+            }
+            var answer = open(tree, entry.get(), open.flags());
+            if (!(answer instanceof Response.Failed)
+                    || tree.entry(entry.get().inode()).isPresent()) {
+                return answer;
+            }
+        }
     }
 
     Response open(ClusterTree tree, TreeEntry entry, int flags) {

@@ -20,6 +20,11 @@ final class Handles {
         return truncations;
     }
 
+    /** Continues above all handles of a process that has crashed, so that the kernel's old handles match no new file. */
+    void skipToClock() {
+        last.accumulateAndGet(System.nanoTime(), Math::max);
+    }
+
     long add(OpenFile file) {
         long handle = last.incrementAndGet();
         put(handle, file);

@@ -2,6 +2,7 @@ package org.quorate.clusterfs.fuse;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -13,7 +14,7 @@ import org.quorate.tree.TreeEntry;
  */
 final class KnownNodes {
     /** How often the kernel looked a node up, and under which name and when it saw it last. */
-    private record Known(Cached.Name name, long lookups, long toldNanos) {}
+    private record Known(Cached.Name name, boolean directory, long lookups, long toldNanos) {}
 
     private final ConcurrentHashMap<Long, Known> nodes = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
@@ -24,14 +25,22 @@ final class KnownNodes {
 
     /** The kernel is about to be told of an entry; counts as one lookup. */
     void told(TreeEntry entry) {
-        var first = new Known(new Cached.Name(entry.parent(), entry.name()), 1, nanos.getAsLong());
-        nodes.merge(entry.inode(), first, (old, one) -> new Known(one.name(), old.lookups() + 1, one.toldNanos()));
+        var first = new Known(
+                new Cached.Name(entry.parent(), entry.name()),
+                entry.kind() == TreeEntry.Kind.DIRECTORY,
+                1,
+                nanos.getAsLong());
+        nodes.merge(
+                entry.inode(),
+                first,
+                (old, one) -> new Known(one.name(), one.directory(), old.lookups() + 1, one.toldNanos()));
     }
 
     /** The kernel itself gave an entry another name. */
     void moved(TreeEntry entry) {
         var name = new Cached.Name(entry.parent(), entry.name());
-        nodes.computeIfPresent(entry.inode(), (inode, old) -> new Known(name, old.lookups(), old.toldNanos()));
+        nodes.computeIfPresent(
+                entry.inode(), (inode, old) -> new Known(name, old.directory(), old.lookups(), old.toldNanos()));
     }
 
     /** The kernel dropped so many lookups. */
@@ -41,7 +50,9 @@ final class KnownNodes {
             boolean done = known.lookups() <= lookups
                     ? nodes.remove(inode, known)
                     : nodes.replace(
-                            inode, known, new Known(known.name(), known.lookups() - lookups, known.toldNanos()));
+                            inode,
+                            known,
+                            new Known(known.name(), known.directory(), known.lookups() - lookups, known.toldNanos()));
             known = done ? null : nodes.get(inode);
         }
     }
@@ -50,6 +61,17 @@ final class KnownNodes {
     boolean wasTold(long inode, long withinNanos) {
         var known = nodes.get(inode);
         return known != null && nanos.getAsLong() - known.toldNanos() < withinNanos;
+    }
+
+    /** Returns the name under which the kernel has last seen a node. */
+    Optional<Cached.Name> name(long inode) {
+        return Optional.ofNullable(nodes.get(inode)).map(Known::name);
+    }
+
+    /** Returns whether the kernel has a node as a directory. */
+    boolean isDirectory(long inode) {
+        var known = nodes.get(inode);
+        return known != null && known.directory();
     }
 
     /** The root is always known. */
@@ -66,11 +88,11 @@ final class KnownNodes {
         return nodes.size();
     }
 
-    /** For {@link MountState}: inode, parent, name and lookups of each. */
+    /** For {@link MountState}: inode, parent, name, lookups and kind of each. */
     List<?> save() {
         var rows = new ArrayList<List<?>>();
-        nodes.forEach((inode, known) ->
-                rows.add(List.of(inode, known.name().parent(), known.name().name(), known.lookups())));
+        nodes.forEach((inode, known) -> rows.add(
+                List.of(inode, known.name().parent(), known.name().name(), known.lookups(), known.directory())));
         return rows;
     }
 
@@ -78,7 +100,8 @@ final class KnownNodes {
         for (var each : saved) {
             var row = (List<?>) each;
             var name = new Cached.Name((Long) row.get(1), (String) row.get(2));
-            nodes.put((Long) row.get(0), new Known(name, (Long) row.get(3), nanos.getAsLong()));
+            boolean directory = row.size() > 4 && (Boolean) row.get(4); // releases up to 0.3.0 do not save it
+            nodes.put((Long) row.get(0), new Known(name, directory, (Long) row.get(3), nanos.getAsLong()));
         }
     }
 }

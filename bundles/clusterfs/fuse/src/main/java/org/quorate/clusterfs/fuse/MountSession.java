@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.node.Handovers.Handover;
+import org.quorate.node.lifecycle.ClientEndpoints.Lease;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.TreeListener;
 
@@ -23,6 +25,8 @@ final class MountSession implements AutoCloseable {
     /** After which a reader is told again to stop. */
     private static final Duration READER_WAIT = Duration.ofMillis(10);
 
+    private static final byte[] UNREADABLE = {};
+
     private final MountState state;
     private final Replies replies;
     private final Notifier notifier;
@@ -30,6 +34,7 @@ final class MountSession implements AutoCloseable {
     private final Thread notifying;
     private final Map<Reader, Thread> readers = new HashMap<>();
     private final CompletableFuture<Boolean> takenAway = new CompletableFuture<>();
+    private @Nullable Lease lease;
 
     private MountSession(MountState state, Trees trees, Settings settings) {
         this.state = state;
@@ -69,6 +74,26 @@ final class MountSession implements AutoCloseable {
         return session;
     }
 
+    /** Serves a mount that the launcher holds. Ends the lease if that fails. */
+    static MountSession resume(Path folder, Lease lease, Trees trees, Settings settings) throws MountException {
+        MountSession session;
+        try {
+            session = new MountSession(MountState.resume(folder, lease), trees, settings);
+        } catch (MountException failure) {
+            lease.discard();
+            throw failure;
+        }
+        session.lease = lease;
+        boolean isNew = lease.state().isEmpty();
+        if (isNew) {
+            // The first request is INIT, and a crash before its reply leaves a mount that refuses every call.
+            lease.save(UNREADABLE);
+            session.readers.keySet().iterator().next().serveWaiting();
+        }
+        lease.save(session.state.encodeNegotiation());
+        return session.start(isNew ? "mounted the cluster file system at {0}" : "took over the mount at {0}");
+    }
+
     private MountSession start(String message) {
         readers.values().forEach(Thread::start);
         notifying.start();
@@ -105,9 +130,13 @@ final class MountSession implements AutoCloseable {
         return takenAway.isDone() || !state.point().isMounted();
     }
 
-    /** Ends all threads, and leaves the mount as it is; nothing, if it was taken away. Instead of {@link #close()}. */
+    /** Ends all threads, and leaves the mount as it is; nothing, if it was taken away or the launcher holds it. Instead of {@link #close()}. */
     Optional<Handover> handOver() {
         stopUninterruptibly();
+        if (lease != null) {
+            endLease(lease);
+            return Optional.empty();
+        }
         var handover = state.handOver();
         if (takenAway.isDone()) {
             handover.release().run();
@@ -120,6 +149,16 @@ final class MountSession implements AutoCloseable {
     @Override
     public void close() {
         handOver().ifPresent(handover -> handover.release().run());
+    }
+
+    private void endLease(Lease held) {
+        state.device().close();
+        if (isLost()) {
+            held.discard();
+        } else {
+            held.save(state.encode());
+            held.close();
+        }
     }
 
     private void stopUninterruptibly() {

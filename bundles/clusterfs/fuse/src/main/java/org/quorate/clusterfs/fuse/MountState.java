@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.fuse;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import org.quorate.clusterfs.fuse.kernel.FuseDevice;
 import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.clusterfs.fuse.kernel.MountPoint;
 import org.quorate.node.Handovers.Handover;
+import org.quorate.node.lifecycle.ClientEndpoints.Lease;
 
 /**
  * A connection to the kernel, and all that the kernel expects its server to remember. It outlives a session, and the bundle: while it is
@@ -25,7 +27,7 @@ record MountState(MountPoint point, FuseDevice device, Negotiation negotiation, 
         var device = FuseDevice.open();
         try {
             var point = MountPoint.prepare(folder);
-            point.mount(device, Negotiation.MAX_TRANSFER_BYTES);
+            point.mount(device);
             return new MountState(point, device);
         } catch (MountException failure) {
             device.close();
@@ -47,6 +49,42 @@ record MountState(MountPoint point, FuseDevice device, Negotiation negotiation, 
         state.known.restore((List<?>) saved.get(4));
         state.handles.restore((List<?>) saved.get(5));
         return Optional.of(state);
+    }
+
+    /** Opens a held mount, with what its previous server has saved. */
+    static MountState resume(Path folder, Lease lease) throws MountException {
+        var point = MountPoint.find(folder).orElseThrow(() -> new MountException(folder + " was unmounted"));
+        var state = new MountState(point, FuseDevice.cloneOf(lease.descriptor()));
+        try {
+            var bytes = lease.state();
+            if (bytes.isPresent()) {
+                state.restore(SavedValues.decode(bytes.get()));
+            }
+        } catch (IOException | RuntimeException failure) {
+            state.device.close();
+            throw new MountException("the state of the mount at " + folder + " cannot be read: " + failure);
+        }
+        state.handles.skipToClock();
+        return state;
+    }
+
+    private void restore(List<?> saved) throws IOException {
+        if (!saved.getFirst().equals(FORMAT)) {
+            throw new IOException("it has another format");
+        }
+        negotiation.restore((Boolean) saved.get(1));
+        known.restore((List<?>) saved.get(2));
+        handles.restore((List<?>) saved.get(3));
+    }
+
+    /** Returns the state for {@link #resume}. No thread may be serving the mount. */
+    byte[] encode() {
+        return SavedValues.encode(List.of(FORMAT, negotiation.expireOnly(), known.save(), handles.save()));
+    }
+
+    /** Returns the part of the state that stays true while the mount is served, and so is valid after a crash. */
+    byte[] encodeNegotiation() {
+        return new MountState(point, device, negotiation, new KnownNodes(System::nanoTime), new Handles()).encode();
     }
 
     /** When nobody serves it any more. To release it is to unmount. */

@@ -37,7 +37,7 @@ final class NameChanges {
     private CompletableFuture<Response> create(ClusterTree tree, Request.Create create, boolean again) {
         var path = TreeChanges.path(tree, create.parent(), create.name());
         if (path.isEmpty()) {
-            return TreeChanges.failed(Errno.ESTALE);
+            return TreeChanges.now(view.removed().error(tree, create.parent()));
         }
         var created = own.during(() -> tree.create(path.get()), name(create.parent(), create.name()));
         return created.handle((version, failure) -> failure == null
@@ -100,7 +100,7 @@ final class NameChanges {
             ClusterTree tree, Function<String, CompletableFuture<Long>> change, long parentNode, String name) {
         var path = TreeChanges.path(tree, parentNode, name);
         if (path.isEmpty()) {
-            return TreeChanges.failed(Errno.ESTALE);
+            return TreeChanges.now(view.removed().error(tree, parentNode));
         }
         return TreeChanges.after(
                 own.during(() -> change.apply(path.get()), name(parentNode, name)),
@@ -137,7 +137,7 @@ final class NameChanges {
         var from = TreeChanges.path(tree, rename.parent(), rename.name());
         var to = TreeChanges.path(tree, rename.newParent(), rename.newName());
         if (from.isEmpty() || to.isEmpty()) {
-            return TreeChanges.failed(Errno.ESTALE);
+            return TreeChanges.now(view.removed().error(tree, from.isEmpty() ? rename.parent() : rename.newParent()));
         }
         long moved = inode(tree, rename.parent(), rename.name());
         long replaced = inode(tree, rename.newParent(), rename.newName());

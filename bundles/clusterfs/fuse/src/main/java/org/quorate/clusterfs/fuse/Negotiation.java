@@ -2,6 +2,7 @@ package org.quorate.clusterfs.fuse;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import org.quorate.clusterfs.fuse.kernel.MountPoint;
 import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.InitFlags;
 import org.quorate.clusterfs.fuse.protocol.Request;
@@ -21,7 +22,7 @@ final class Negotiation {
      * Largest write and read: a whole file in one request, and so in one change. A buffer that does not begin at a page
      * needs one page more; kernels that do not grant that cut a write of more than 1 MiB - 4 KiB in two.
      */
-    static final int MAX_TRANSFER_BYTES = 1 << 20;
+    static final int MAX_TRANSFER_BYTES = MountPoint.MAX_READ_BYTES;
     /** Room for any request or reply. */
     static final int BUFFER_BYTES = MAX_TRANSFER_BYTES + 4096;
 

@@ -47,6 +47,15 @@ final class NodeView {
         return known.wasTold(entry.inode(), TimeUnit.SECONDS.toNanos(attributeSeconds(entry)) / 2);
     }
 
+    RemovedNodes removed() {
+        return new RemovedNodes(known);
+    }
+
+    /** Returns the error for a node that is not in the file system any more. */
+    Response gone(ClusterTree tree, long node) {
+        return removed().error(tree, node, handles.ofInode(inode(node)).isPresent());
+    }
+
     /** Without counting. */
     Response.Entry entry(ClusterTree tree, TreeEntry entry) {
         return new Response.Entry(
@@ -79,7 +88,9 @@ final class NodeView {
         return new Attributes(
                 node(entry.inode()),
                 handles.truncations().isEmptied(tree, entry.inode()) ? 0 : entry.size(),
-                entry.mtimeSeconds(),
+                // The root has the time of the last change anywhere, which tar would take for a change of that
+                // directory.
+                entry.inode() == 0 ? 0 : entry.mtimeSeconds(),
                 type(entry.kind()) | entry.mode(),
                 links + missingLinks,
                 settings.uid(),

@@ -29,7 +29,7 @@ final class Notifier implements TreeListener, Runnable {
         this.negotiation = negotiation;
     }
 
-    /** The root changes with each change of the tree, but only its time: that the kernel learns within a second. */
+    /** The root changes with each change of the tree, but only in its time, which the mount does not show. */
     @Override
     public void changed(long inode) {
         if (inode != 0 && known.contains(inode)) {

@@ -52,6 +52,17 @@ final class Reader implements Runnable {
         interruption.interrupt();
     }
 
+    /** Serves one request on the calling thread, if there is one. */
+    void serveWaiting() {
+        try (var arena = Arena.ofConfined()) {
+            var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);
+            int length = device.isReadable(buffer) ? device.read(buffer) : -1;
+            if (length >= 0) {
+                serve(buffer, length);
+            }
+        }
+    }
+
     private void serveAll() {
         try (var arena = Arena.ofConfined()) {
             var buffer = new NativeBuffer(arena, Negotiation.BUFFER_BYTES);

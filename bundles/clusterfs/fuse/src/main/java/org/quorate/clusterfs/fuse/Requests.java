@@ -2,6 +2,7 @@ package org.quorate.clusterfs.fuse;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
@@ -33,7 +34,7 @@ final class Requests {
         this.interrupts = interrupts;
         var view = new NodeView(settings, known, handles);
         this.reads = new TreeReads(known, handles, view);
-        this.files = new FileChanges(handles, own);
+        this.files = new FileChanges(handles, view.removed(), own);
         this.names = new NameChanges(known, view, files, own);
         this.attributes = new AttributeChanges(settings, view, files, own);
     }
@@ -88,9 +89,10 @@ final class Requests {
     /** Most handles have nothing to settle, also while there is no tree. */
     private CompletableFuture<Response> settle(long handle) {
         var file = handles.file(handle);
-        return file == null || !file.truncatesAtClose()
-                ? now(Response.DONE)
-                : trees.with(tree -> files.settle(tree, handle));
+        if (file == null) {
+            return TreeChanges.failed(Errno.EIO); // opened before a crash, which may have lost its truncation
+        }
+        return !file.truncatesAtClose() ? now(Response.DONE) : trees.with(tree -> files.settle(tree, handle));
     }
 
     private Response forget(Request.Forget forget) {

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,9 @@ import org.quorate.clusterfs.fuse.kernel.MountException;
 import org.quorate.clusterfs.fuse.kernel.MountWatch;
 import org.quorate.node.Handovers;
 import org.quorate.node.NodeHome;
+import org.quorate.node.lifecycle.ClientEndpoints;
 import org.quorate.node.lifecycle.NodeLifecycle;
+import org.quorate.support.CatchUp;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
@@ -87,6 +90,7 @@ public final class TreeMount {
             Thread.ofPlatform().name("quorate-remount").daemon().factory());
     private final MountWatch watch = new MountWatch();
     private boolean active;
+    private CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
     private String lastFailure = "";
     private @Nullable MountSession session;
 
@@ -119,7 +123,14 @@ public final class TreeMount {
         if (session != null) {
             session.listener().allChanged(); // another tree, maybe of another state
         } else {
-            mountTree();
+            // Callers that have waited through a restart would take a node without quorum for a failure.
+            caughtUp.cancel(false);
+            caughtUp = CatchUp.of(tree, lifecycle.endpoints().quorumTimeout());
+            if (caughtUp.isDone()) {
+                mountTree();
+            } else {
+                var _ = caughtUp.thenRunAsync(this::check, checks);
+            }
         }
     }
 
@@ -164,7 +175,7 @@ public final class TreeMount {
     }
 
     private void mountTree() {
-        if (active && folder != null && trees.has()) {
+        if (active && folder != null && trees.has() && caughtUp.isDone()) {
             mount(folder);
         }
     }
@@ -175,7 +186,11 @@ public final class TreeMount {
 
     private void mount(Path at) {
         try {
-            use(MountSession.open(at, trees, settings));
+            var lease = lifecycle.endpoints().lease(ClientEndpoints.Kind.MOUNT);
+            use(
+                    lease.isPresent()
+                            ? MountSession.resume(at, lease.get(), trees, settings)
+                            : MountSession.open(at, trees, settings));
             lastFailure = "";
         } catch (MountException failure) {
             if (!lastFailure.equals(failure.toString())) {
@@ -196,6 +211,7 @@ public final class TreeMount {
     @Deactivate
     synchronized void close() {
         active = false;
+        caughtUp.cancel(false);
         lifecycle.setMounted(false);
         if (folder != null) {
             watch.wake();

@@ -41,11 +41,14 @@ final class TreeReads {
     Response lookup(ClusterTree tree, Request.Lookup lookup) {
         long parent = NodeView.inode(lookup.parent());
         var child = tree.child(parent, lookup.name());
-        if (child.isEmpty()) {
-            boolean parentIsGone = tree.entry(parent).isEmpty();
-            return new Response.Failed(parentIsGone ? Errno.ESTALE : Errno.ENOENT);
+        if (child.isEmpty() && tree.entry(parent).isEmpty()) {
+            var successor = view.removed().current(tree, lookup.parent());
+            if (successor.isEmpty()) {
+                return view.removed().error(tree, lookup.parent());
+            }
+            child = tree.child(successor.get().inode(), lookup.name());
         }
-        return view.told(tree, child.get());
+        return child.isEmpty() ? new Response.Failed(Errno.ENOENT) : view.told(tree, child.get());
     }
 
     Response attributes(ClusterTree tree, Request.GetAttributes get) {
@@ -56,7 +59,8 @@ final class TreeReads {
         }
         return handles.ofInode(inode)
                 .<Response>map(open -> view.attributesOfRemoved(tree, open.entry()))
-                .orElse(new Response.Failed(Errno.ESTALE));
+                .or(() -> view.removed().current(tree, get.node()).map(next -> view.attributesOf(tree, next)))
+                .orElseGet(() -> view.removed().error(tree, get.node()));
     }
 
     Response readLink(ClusterTree tree, Request.ReadLink read) {
@@ -94,9 +98,9 @@ final class TreeReads {
     }
 
     Response openDirectory(ClusterTree tree, Request.OpenDirectory open) {
-        var entry = tree.entry(NodeView.inode(open.node()));
+        var entry = view.removed().current(tree, open.node());
         if (entry.isEmpty()) {
-            return new Response.Failed(Errno.ESTALE);
+            return view.removed().error(tree, open.node());
         }
         if (entry.get().kind() != Kind.DIRECTORY) {
             return new Response.Failed(Errno.ENOTDIR);
@@ -112,7 +116,10 @@ final class TreeReads {
         long inode = NodeView.inode(read.node());
         if (read.offset() == 0) {
             try {
-                directory.begin(tree.list(inode));
+                directory.begin(tree.list(view.removed()
+                        .current(tree, read.node())
+                        .map(TreeEntry::inode)
+                        .orElse(inode)));
             } catch (TreeException failure) {
                 return new Response.Failed(failure.error().errno());
             }

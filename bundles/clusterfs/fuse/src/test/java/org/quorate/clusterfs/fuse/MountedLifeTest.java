@@ -78,7 +78,7 @@ class MountedLifeTest {
         var path = folder.resolve("mount");
         for (int life = 0; life < 2; life++) {
             try (var device = FuseDevice.open()) {
-                MountPoint.prepare(path).mount(device, 4096);
+                MountPoint.prepare(path).mount(device);
             }
             assertThatThrownBy(() -> Files.list(path).close())
                     .isInstanceOf(FileSystemException.class)

@@ -185,4 +185,12 @@ class TreeReadsTest {
         return fs.ask(new Request.ReadDirectory(ROOT, openRoot(), offset, room, false), Response.Listing.class)
                 .entries();
     }
+
+    @Test
+    void theTimeOfTheRootIsAlwaysZero() {
+        fs.put("f", "text");
+        fs.tree.touch("f", 1000).join();
+        var root = fs.ask(new Request.GetAttributes(NodeView.node(0)), Response.AttributesOf.class);
+        assertThat(root.attributes().seconds()).isZero();
+    }
 }

@@ -69,6 +69,7 @@ public final class NodeLifecycle {
     private volatile boolean aborted;
     private volatile boolean restartRequested;
     private volatile boolean mounted;
+    private volatile ClientEndpoints endpoints = ClientEndpoints.NONE;
 
     private NodeLifecycle() {}
 
@@ -169,6 +170,16 @@ public final class NodeLifecycle {
     /** Records whether this process serves the mount. */
     public void setMounted(boolean mounted) {
         this.mounted = mounted;
+    }
+
+    /** Returns the endpoints that the launcher keeps open. */
+    public ClientEndpoints endpoints() {
+        return endpoints;
+    }
+
+    /** Sets the endpoints, before the bundles start. */
+    public void setEndpoints(ClientEndpoints endpoints) {
+        this.endpoints = endpoints;
     }
 
     /** Returns the exit code of a node that stops after a fatal error. */

@@ -1,6 +1,6 @@
 /** The state that the launcher and the built-in bundles share; see {@code docs/design/startup.md}. */
 @Export(attribute = "x-internal:=true")
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.node.lifecycle;
 

@@ -41,6 +41,20 @@ public final class FuseDevice implements AutoCloseable {
         return new FuseDevice(result);
     }
 
+    /**
+     * Opens a second device for a connection. When it is closed, the kernel fails the requests that were read from it and not answered,
+     * and keeps all others for the remaining devices.
+     */
+    public static FuseDevice cloneOf(int connected) throws MountException {
+        var device = open();
+        int result = MountCalls.cloneDevice(device.descriptor, connected);
+        if (result < 0) {
+            device.close();
+            throw new MountException("the connection of the mount cannot be cloned: errno " + -result);
+        }
+        return device;
+    }
+
     /** The device that another one has {@linkplain #giveAway() given away}. */
     public static FuseDevice of(int descriptor) {
         return new FuseDevice(descriptor);

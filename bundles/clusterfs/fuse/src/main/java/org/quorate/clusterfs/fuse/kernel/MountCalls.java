@@ -18,9 +18,11 @@ final class MountCalls {
     static final int O_CLOEXEC = 02000000;
     static final long MS_NOSUID = 2;
     static final long MS_NODEV = 4;
+    static final int MNT_FORCE = 1;
     static final int MNT_DETACH = 2;
     static final int UMOUNT_NOFOLLOW = 8;
 
+    private static final long FUSE_DEV_IOC_CLONE = 0x8004e500L;
     private static final short POLLIN = 1;
     private static final short POLLPRI = 2;
     private static final int POLLFD_BYTES = 8;
@@ -139,6 +141,13 @@ final class MountCalls {
             return -(int) PTHREAD_KILL.invokeExact(thread, signal);
         } catch (Throwable thrown) {
             throw Native.unchecked(thrown);
+        }
+    }
+
+    /** Attaches a newly opened device to the connection of another. */
+    static int cloneDevice(int fresh, int connected) {
+        try (var arena = Arena.ofConfined()) {
+            return Directories.ioctl(fresh, FUSE_DEV_IOC_CLONE, arena.allocateFrom(JAVA_INT, connected));
         }
     }
 

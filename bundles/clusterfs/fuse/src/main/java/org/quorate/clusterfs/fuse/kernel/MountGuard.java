@@ -38,9 +38,18 @@ public final class MountGuard implements AutoCloseable {
      * @return empty if the directory is not usable as a mount point now; the mount reports the reason, and the caller should try again
      */
     public static Optional<MountGuard> protect(Path folder) {
+        return protect(folder, false);
+    }
+
+    /**
+     * Protects the directory as {@link #protect(Path)} does.
+     *
+     * @param held whether this process holds a mount there, which must get no request because it may have no server yet
+     */
+    public static Optional<MountGuard> protect(Path folder, boolean held) {
         try {
             var point = MountPoint.locate(folder);
-            int descriptor = openBeneathMounts(point);
+            int descriptor = openBeneathMounts(point, held);
             if (descriptor < 0) {
                 return Optional.empty();
             }
@@ -61,7 +70,7 @@ public final class MountGuard implements AutoCloseable {
     }
 
     /** Detaching a dead mount first would expose the directory for a moment, so it is reached through a copy of its parent's mount. */
-    private static int openBeneathMounts(MountPoint point) throws IOException, MountException {
+    private static int openBeneathMounts(MountPoint point, boolean held) throws IOException, MountException {
         var path = point.path();
         var types = MountTable.OWN.typesAt(path);
         if (types.isEmpty()) {
@@ -71,7 +80,9 @@ public final class MountGuard implements AutoCloseable {
                 ? MountCalls.Directories.cloneMount(
                         path.resolve("..").normalize().toString())
                 : -1;
-        if (parent < 0) {
+        if (parent < 0 && held && !types.isEmpty()) {
+            return parent;
+        } else if (parent < 0) {
             point.detachStale();
             return open(path);
         }

@@ -15,6 +15,9 @@ public final class MountPoint {
     /** Type in {@code mount} and {@code df -T}. */
     public static final String TYPE = MountTable.QUORATE;
 
+    /** The largest read that the kernel sends. */
+    public static final int MAX_READ_BYTES = 1 << 20;
+
     private static final Logger LOG = System.getLogger(MountPoint.class.getName());
     private static final String SOURCE = "quorate";
     /** More than a few layers are not ours, but somebody's mistake. */
@@ -75,10 +78,19 @@ public final class MountPoint {
         return Optional.of(new MountPoint(path)).filter(MountPoint::isMounted);
     }
 
+    /** Returns the node's mount at a directory, which may be named through symbolic links. Sends it no request. */
+    public static Optional<MountPoint> find(Path folder) {
+        try {
+            return mountedAt(locate(folder).path);
+        } catch (IOException | MountException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Mounts; the kernel sends its first request to the device at once. */
-    public void mount(FuseDevice device, int maxReadBytes) throws MountException {
+    public void mount(FuseDevice device) throws MountException {
         String options = "fd=%d,rootmode=40000,user_id=0,group_id=0,default_permissions,allow_other,max_read=%d"
-                .formatted(device.descriptor(), maxReadBytes);
+                .formatted(device.descriptor(), MAX_READ_BYTES);
         int result =
                 MountCalls.mount(SOURCE, path.toString(), TYPE, MountCalls.MS_NOSUID | MountCalls.MS_NODEV, options);
         if (result < 0) {
@@ -108,6 +120,15 @@ public final class MountPoint {
             }
         } catch (IOException | MountException served) {
             LOG.log(Level.DEBUG, "mount {0}: left unchanged: {1}", path, served.getMessage());
+        }
+    }
+
+    /** Aborts and detaches a node's mount without sending it a request. Its waiting callers get errors. */
+    public void abort() {
+        if (isMounted()) {
+            MountCalls.umount(
+                    path.toString(), MountCalls.MNT_FORCE | MountCalls.MNT_DETACH | MountCalls.UMOUNT_NOFOLLOW);
+            LOG.log(Level.INFO, "unmounted {0}", path);
         }
     }
 

@@ -98,7 +98,7 @@ class MountedGuardTest {
         try (var _ = protect();
                 var device = FuseDevice.open()) {
             assertProtected();
-            MountPoint.prepare(directory).mount(device, 4096);
+            MountPoint.prepare(directory).mount(device);
         } finally {
             logger.setFilter(null);
         }
