@@ -96,6 +96,8 @@ if $starts_node && [ "${QUORATE_HOME%/}" = "${QUORATE_SYSTEM_HOME%/}" ] && ! has
     if [ -e /etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf ]; then # quorate-pve is active
         has_option --proxmox "$@" || set -- "$@" --proxmox
         rest=
+        # Clients wait for this start, and 10-resources.conf raises the priority of the unit's session only after it.
+        [ -z "${NOTIFY_SOCKET:-}" ] || echo -10 2>/dev/null >/proc/self/autogroup || true
     fi
     if ! has_option --local "$@"; then
         set -f

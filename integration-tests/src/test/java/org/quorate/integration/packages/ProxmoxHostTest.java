@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,14 +94,28 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(1)
+    @Order(5)
+    void doctorExaminesTheOriginalsWithoutAnInstallation() {
+        var state = "cat /run/pve-cluster.pid; ls -A /etc/corosync /tmp /var/lib /var/lib/pve-cluster /var/cache";
+        var before = machines.type(1, state);
+        var doctor = machines.attempt(1, "/share/pve/quorate/bin/quorate doctor");
+        assertThat(doctor.exitCode()).as(doctor.output()).isEqualTo(3);
+        assertThat(doctor.output())
+                .contains(
+                        "examined corosync and pmxcfs", "the watchdog is armed", "users other than the owner can read");
+        assertThat(machines.type(1, state)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(10)
     void aRefusedInstallationChangesNothing() {
         assertRefused(INSTALL, "the watchdog is armed");
         machines.type(1, STOP_HA);
 
         var setRelease = "sed -i '/^Package: pve-cluster$/,/^$/s/^Version: [0-9]*/Version: %d/' /var/lib/dpkg/status";
         machines.type(1, setRelease.formatted(99));
-        assertRefused(INSTALL, "unknown Proxmox VE release");
+        assertRefused(INSTALL, "pve-cluster (>= 10~)");
+        assertRefused("quorate migrate --check-proxmox", "unknown Proxmox VE release");
         machines.type(1, setRelease.formatted(9));
 
         // Only the installation sees the damaged file, so that pmxcfs keeps running.
@@ -116,7 +131,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(2)
+    @Order(20)
     void theOriginalsReturnIfTheNodeCannotStart() {
         hosts.withoutHa(1, """
                 printf '[Service]\\nEnvironment=QUORATE_JAVA_OPTS=-Xinvalid\\n' >/etc/systemd/system/quorate.service.d/unusable.conf
@@ -131,9 +146,9 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(3)
+    @Order(30)
     void theMembersAreConvertedOneAtATime() {
-        var keys = "cd /etc/pve; sha256sum *.key *.pem *.pub priv/*.key nodes/*/pve-ssl.* ha/*";
+        var keys = "cd /etc/pve; sha256sum *.key *.pem *.pub priv/*.key nodes/*/pve-ssl.* ha/*.cfg; ls -I '*.tmp.*' ha";
         var before = machines.type(1, keys);
         for (int host : MEMBERS) {
             hosts.withoutHa(host, INSTALL);
@@ -150,7 +165,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(4)
+    @Order(40)
     void filesStayReadableWithoutCorosyncAndTheVoteStaysWithoutPveCluster() {
         hosts.undisturbed(3, STOP_HA + "; systemctl stop corosync");
         hosts.awaitVotes(1, 2);
@@ -167,7 +182,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(5)
+    @Order(50)
     void aRestartOfQuorateKeepsTheLocks() {
         hosts.keepingLocks(1, """
                 printf '%s\\n' QUORATE_REST=8007 'QUORATE_OPTIONS="--metrics 9664"' >>/etc/default/quorate
@@ -177,16 +192,64 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(6)
+    @Order(60)
     void restartsKeepTheLocksOnABusyHost() {
         machines.type(2, "systemd-run --unit busy sh -c 'for i in 1 2 3 4; do sha256sum /dev/zero & done; wait'");
-        hosts.keepingLocks(2, "systemctl restart pve-cluster");
-        hosts.keepingLocks(2, "systemctl restart quorate");
+        hosts.unnoticed(2, "systemctl restart pve-cluster");
+        hosts.unnoticed(2, "systemctl restart quorate");
         machines.type(2, "systemctl stop busy");
     }
 
     @Test
-    @Order(7)
+    @Order(62)
+    void callersWaitForANodeThatHasCrashed() {
+        hosts.pauseStartsWhile(2, "test -e /run/paused");
+        hosts.keepingLocks(2, """
+                touch /run/paused
+                systemctl kill --signal KILL --kill-whom main quorate
+                until [ "$(systemctl show --value -p SubState quorate)" = start-pre ]; do sleep 0.1; done
+                # As the first client does that has waited for 10 s.
+                rm -f /run/pve-cluster/cfs-restart-flag
+                pvesh >members & socket=$!
+                mkdir /etc/pve/after-crash & mount=$!
+                until grep -q 'fuse\\|request_wait' /proc/$mount/wchan; do kill -0 $mount; sleep 0.1; done
+                until grep -q 'poll' /proc/$socket/wchan; do kill -0 $socket; sleep 0.1; done
+                rm /run/paused
+                wait $socket
+                wait $mount
+                grep '"quorate": 1' members
+                """);
+        machines.await(2, "systemctl is-active pve-cluster corosync", "^active\nactive");
+    }
+
+    @Test
+    @Order(64)
+    void anOpenFileSurvivesARestartAndAStopLeavesNoCallerWaiting() {
+        hosts.keepingLocks(2, """
+                echo 'long and old' >/etc/pve/open
+                python3 -c 'import os; f = open("/etc/pve/open", "w"); os.system("systemctl restart quorate"); f.write("new"); f.close()'
+                test "$(cat /etc/pve/open)" = new
+                """);
+        hosts.withoutHa(2, """
+                systemctl stop quorate
+                if grep /etc/pve /proc/mounts || grep -a @pve2 /proc/net/unix; then exit 1; fi
+                systemctl start pve-cluster
+                """);
+    }
+
+    @Test
+    @Order(66)
+    void tarReadsTheMountWhileItIsWritten() {
+        assertThat(machines.type(1, """
+                tar -cf /dev/null -C /etc/pve --no-recursion . --recursion ./corosync.conf ./priv/authkey.key
+                tar -cf /dev/null -C /etc/pve -b 1 --checkpoint=1 --checkpoint-action='exec=touch /etc/pve/open' \\
+                    --exclude ha --exclude load --exclude nodes --exclude lock --exclude open --exclude '.[a-z]*' .
+                stat -c %Y /etc/pve
+                """)).isEqualTo("0\n");
+    }
+
+    @Test
+    @Order(70)
     void diagnosticsMetricsAndTheConsoleAreAvailable() {
         var doctor = machines.attempt(1, "quorate doctor");
         assertThat(doctor.exitCode()).as(doctor.output()).isIn(0, 3);
@@ -202,7 +265,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(8)
+    @Order(80)
     void historyTrialsAndPluginsAreAvailable() {
         assertThat(machines.type(2, """
                 echo good >/etc/pve/notes
@@ -229,7 +292,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(9)
+    @Order(90)
     void aSickNodeIsQuarantined() {
         machines.type(3, STOP_HA);
         hosts.limitPacketSize(3, "300");
@@ -240,21 +303,53 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(10)
+    @Order(100)
     void upgradesKeepQuorateAndTheLocks() throws IOException {
         hosts.keepingLocks(2, APT + "reinstall pve-cluster corosync pve-manager");
+        hosts.undisturbed(2, APT + "reinstall libpve-access-control");
         hosts.assertRunsQuorate(2);
 
         Packages.repack(machines.share().resolve("first"), machines.share().resolve("next"));
         var process = machines.type(2, "pgrep -ox quorate");
-        hosts.keepingLocks(2, "/opt/site/install-packages /share/next quorate quorate-pve");
+        aReleaseThatHangsIsRolledBack();
+        hosts.unnoticed(2, "rm /run/hanging; /opt/site/install-packages /share/next quorate quorate-pve");
         hosts.assertRunsQuorate(2);
         assertThat(machines.type(2, "pgrep -ox quorate")).isNotEqualTo(process);
         assertThat(machines.type(2, "dpkg-query -W quorate-pve")).contains(Packages.UPGRADE);
     }
 
+    private void aReleaseThatHangsIsRolledBack() {
+        var release = machines.type(2, "readlink /usr/lib/quorate/current").strip();
+        hosts.pauseStartsWhile(2, "test -e /run/hanging && readlink /usr/lib/quorate/current | grep -qvx " + release);
+        hosts.unnoticed(2, """
+                touch /run/hanging
+                if /opt/site/install-packages /share/next quorate >output 2>&1; then cat output; exit 1; fi
+                grep 'has not worked for 25 s' output
+                """);
+        assertThat(machines.type(2, "readlink /proc/$(pgrep -ox quorate)/exe")).contains(release);
+    }
+
     @Test
-    @Order(11)
+    @Order(105)
+    void anUpgradeToAnUnknownReleaseOfProxmoxIsStopped() {
+        var process = machines.type(1, """
+                dpkg-deb --raw-extract /share/pve/pve-cluster.deb next
+                sed -i 's/^Version: .*/Version: 10.0.1/' next/DEBIAN/control
+                dpkg-deb --build next pve-cluster_10.0.1_all.deb >/dev/null
+                pgrep -ox quorate
+                """);
+        assertThat(machines.attempt(1, APT + "install ./pve-cluster_10.0.1_all.deb")
+                        .output())
+                .contains("pve-cluster 10.0.1 belongs to a release", "apt remove quorate-pve");
+        assertThat(machines.attempt(1, "dpkg --install pve-cluster_10.0.1_all.deb")
+                        .output())
+                .contains("quorate-pve conflicts with pve-cluster");
+        assertThat(machines.type(1, "dpkg-query -W pve-cluster")).contains("9.1.6");
+        assertThat(machines.type(1, "pgrep -ox quorate")).isEqualTo(process);
+    }
+
+    @Test
+    @Order(110)
     void aTreeWithoutAConfigurationStaysStandalone() {
         hosts.undisturbed(4, "echo own >/etc/pve/newcomer; " + INSTALL);
         hosts.assertRunsQuorate(4);
@@ -272,7 +367,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(12)
+    @Order(120)
     void aNewcomerWithMoreChangesTakesTheTreeOfTheCluster() {
         hosts.undisturbed(4, """
                 version=$(ssh -n n1 "sqlite3 /var/lib/pve-cluster/config.db 'SELECT max(version) FROM tree'")
@@ -290,11 +385,12 @@ class ProxmoxHostTest {
                 .allSatisfy(files -> assertThat(files).contains("load").doesNotContain("newcomer"));
         assertThat(machines.type(4, "zcat /var/lib/pve-cluster/backup/*.sql.gz | grep newcomer"))
                 .contains("INSERT");
+        assertThat(machines.typeOnEach(HOSTS, "quorate file conflicts")).noneMatch(text -> text.contains("Merge "));
         hosts.awaitSuccess(4, "ls /var/lib/rrdcached/db/{pve-node-9.0/n1,pve-storage-9.0/n1/local}");
     }
 
     @Test
-    @Order(13)
+    @Order(130)
     void aHostThatIsExpelledFromTheRingKeepsItsFilesAndCanRejoin() {
         machines.type(4, STOP_HA);
         assertOnlyLeavesTheRing(1, "corosync-cfgtool -k 4");
@@ -313,7 +409,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(14)
+    @Order(140)
     void aNodeIsSeparatedWithTheOriginalPmxcfs() {
         hosts.undisturbed(4, STOP_HA + """
 
@@ -336,7 +432,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(15)
+    @Order(150)
     void aHostWithoutADatabaseStartsEmptyAndCreatesACluster() {
         hosts.undisturbed(4, """
                 systemctl stop pve-cluster
@@ -354,7 +450,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(16)
+    @Order(160)
     void invalidSettingsAndAnInvalidConfigurationLeaveTheFilesReadable() {
         hosts.undisturbed(4, """
                 echo 'QUORATE_OPTIONS="--metrics' >>/etc/default/quorate
@@ -382,7 +478,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(17)
+    @Order(170)
     void aQDeviceIsAddedAndRemoved() {
         machines.type(4, "systemctl start corosync-qnetd");
         hosts.keepingLocks(1, "pvecm qdevice setup 192.168.15.4");
@@ -395,7 +491,7 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(18)
+    @Order(180)
     void aRebootHasNoOrderingCycleAndRestoresTheLocalConfiguration() {
         machines.type(3, "rm /etc/corosync/corosync.conf");
         machines.reboot(3);
@@ -409,19 +505,52 @@ class ProxmoxHostTest {
     }
 
     @Test
-    @Order(19)
+    @Order(185)
+    void theHostThatRescuedTheGuestsKeepsThemAndItsLockAfterAMerge() {
+        var services = "cat /etc/pve/ha/manager_status; ls /etc/pve/nodes/*/qemu-server/*";
+        var returning = List.of(2, 3);
+        returning.forEach(machines::cutPower);
+        machines.await(1, "pvecm status", "Quorate: +No");
+        // Their locks would expire after two minutes.
+        machines.type(1, "pvecm expected 1");
+        hosts.awaitSuccess(1, """
+                cd /etc/pve/priv/lock
+                for lock in ha_agent_n[23]_lock; do [ ! -e $lock ] || rmdir $lock; done
+                grep -q '"master_node": "n1"' ../../ha/manager_status || rmdir ha_manager_lock
+                ls ../../nodes/n1/qemu-server/10{2,3}.conf
+                """);
+
+        hosts.keepingLocks(1, () -> {
+            hosts.cutRing(1, "on");
+            returning.forEach(machines::powerOn);
+            returning.forEach(host -> hosts.awaitSuccess(host, "echo text >/etc/pve/returned-$HOSTNAME"));
+            hosts.cutRing(1, "off");
+            hosts.awaitSuccess(1, "ls /etc/pve/returned-n{2,3}");
+        });
+        for (int host : MEMBERS) {
+            machines.await(host, services, "(\"node\": \"n1\", \"state\": \"started\".*){3}(nodes/n1/.*){3}");
+        }
+        machines.type(
+                1,
+                "printf 'migrate vm:10%s n%s\\n' 2 2 3 3 >/etc/pve/commands; mv /etc/pve/commands /etc/pve/ha/crm_commands");
+    }
+
+    @Test
+    @Order(190)
     void removalReturnsToTheOriginalsWithAllData() {
+        hosts.withoutHa(4, "systemctl stop pve-cluster; mkdir -p /etc/pve/nodes/n4; systemctl start pve-cluster");
         for (int host : HOSTS) {
             hosts.withoutHa(host, REMOVE);
             hosts.assertRunsOriginals(host);
             hosts.awaitWorkload();
         }
+        machines.type(4, "ls -d /var/lib/pve-cluster/backup/stray-files-*/nodes/n4");
         // n4 has no peer from which it could have received the file.
         assertThat(machines.type(4, "cat /etc/pve/founder")).isEqualTo("kept\n");
     }
 
     @Test
-    @Order(20)
+    @Order(200)
     void aSecondInstallationKeepsWhatTheOriginalsWrote() {
         hosts.undisturbed(4, "echo changed >/etc/pve/founder; " + INSTALL);
         hosts.assertRunsQuorate(4);

@@ -27,8 +27,17 @@ record ProxmoxHosts(Path directory, Containers machines) {
 
     /** Takes a number of bytes, or {@code off}. */
     void limitPacketSize(int host, String size) {
+        onRingLinks(host, "max-size", size);
+    }
+
+    /** Takes {@code on} or {@code off}. */
+    void cutRing(int host, String state) {
+        onRingLinks(host, "cut", state);
+    }
+
+    private void onRingLinks(int host, String fault, String value) {
         for (var link : List.of("link0", "link1")) {
-            Command.of("src/test/containers/fault", directory.toString(), "" + host, "max-size", link, size)
+            Command.of("src/test/containers/fault", directory.toString(), "" + host, fault, link, value)
                     .output();
         }
     }
@@ -52,10 +61,38 @@ record ProxmoxHosts(Path directory, Containers machines) {
 
     /** Runs a script after which the same HA daemon must renew the lock that it had before. */
     void keepingLocks(int host, String script) {
+        keepingLocks(host, () -> undisturbed(host, script));
+    }
+
+    /** Runs a script that keeps the locks, and during which no call of a busy client may fail. */
+    void unnoticed(int host, String script) {
+        keepingLocks(host, """
+                cat >step <<'END'
+                %s
+                END
+                /opt/site/pve/probe bash -e step >probe.log 2>&1 || echo failed >>probe.log
+                cat probe.log
+                tail -n 1 probe.log | grep -q '^0 failed rounds'
+                """.formatted(script));
+    }
+
+    /** Keeps the next processes of Quorate from starting while a condition holds. */
+    void pauseStartsWhile(int host, String condition) {
+        machines.type(host, """
+                mkdir -p /run/systemd/system/quorate.service.d
+                cat >/run/systemd/system/quorate.service.d/pause.conf <<'END'
+                [Service]
+                ExecStartPre=/bin/sh -c 'while %s; do sleep 0.1; done'
+                END
+                systemctl daemon-reload
+                """.formatted(condition));
+    }
+
+    void keepingLocks(int host, Runnable action) {
         var state = "pgrep -x pve-ha-lrm; grep -c 'pve-ha-lrm acquired' /var/log/pve-stand-in.log || true";
         awaitRenewal(host);
         var before = read(host, state);
-        undisturbed(host, script);
+        action.run();
         awaitRenewal(host);
         assertThat(read(host, state))
                 .as("process and acquisitions of n%d's LRM", host)

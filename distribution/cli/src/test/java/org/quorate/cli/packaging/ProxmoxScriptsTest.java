@@ -28,6 +28,8 @@ class ProxmoxScriptsTest {
     private static final String ACCEPT = "export QUORATE_PVE_ACCEPT_QUORUM_LOSS=yes; ";
     private static final String SWITCH = "usr/lib/quorate-pve/switch";
     private static final String CHECK = "usr/lib/quorate/libexec/check-absence";
+    private static final String UPGRADE = "usr/lib/quorate/libexec/upgrade-node";
+    private static final String HOLD = "usr/lib/quorate/libexec/hold-clients";
     private static final String DROP_IN = "etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf";
     private static final List<String> UNITS = List.of("pve-cluster", "corosync", "corosync-qdevice");
 
@@ -46,7 +48,9 @@ class ProxmoxScriptsTest {
             }
         }
         copy(Path.of("../packaging/quorate-pve", SWITCH), SWITCH);
-        copy(Path.of("../packaging/quorate", CHECK), CHECK);
+        for (var script : List.of(CHECK, UPGRADE, HOLD)) {
+            copy(Path.of("../packaging/quorate", script), script);
+        }
         copy(Path.of("src/test/resources/org/quorate/cli/packaging/systemctl"), "bin/systemctl");
         for (var path : List.of(
                 "bin/corosync",
@@ -71,6 +75,9 @@ class ProxmoxScriptsTest {
             write(root.resolve("usr/share/quorate-pve/" + unit + ".conf"), unit);
         }
         write(root.resolve("loaded"), "originals");
+        write(root.resolve("proc/uptime"), "0.00");
+        write(root.resolve("proc/mounts"), "/dev/fuse " + root + "/etc/pve fuse rw 0 0\n");
+        program("bin/umount", "");
         write(root.resolve("var/lib/pve-cluster/config.db"), "data");
         cluster(3, 2, "1 1 a (local);2 1 b;3 1 c");
         assertThat(run(0, "quorate/postinst configure")).contains("quorate-pve");
@@ -92,7 +99,7 @@ class ProxmoxScriptsTest {
         program(
                 path,
                 Files.readString(script)
-                        .replaceAll("(?<![\\w/.])/(?=(etc|var|usr|run)/)", Matcher.quoteReplacement(root + "/")));
+                        .replaceAll("(?<![\\w/.])/(?=(etc|var|usr|run|proc)/)", Matcher.quoteReplacement(root + "/")));
     }
 
     private void program(String path, String body) throws IOException {
@@ -182,6 +189,7 @@ class ProxmoxScriptsTest {
                         "quorate-pve/prerm upgrade && quorate-pve/preinst upgrade && quorate-pve/postinst configure 1"))
                 .isEmpty();
         assertThat(contents(root.resolve("etc/systemd"))).containsValue("new");
+        program("on-restart-quorate", "echo restart quorate.service");
         assertThat(run(0, "quorate/postinst configure 1")).isEqualTo("restart quorate.service\n");
         cluster(3, 2, "1 1 a (local);2 1 b");
         assertThat(run(0, "quorate/postinst configure 1"))
@@ -223,14 +231,97 @@ class ProxmoxScriptsTest {
         assertRuns("quorate");
     }
 
-    @Test
-    void aReleaseThatDoesNotStartIsReplacedWithThePreviousOne() throws Exception {
+    private Path prepareUpgrade(String stateOfNewProcess) throws Exception {
         run(0, INSTALL);
         var current = Files.createSymbolicLink(root.resolve("usr/lib/quorate/current"), Path.of("releases/old"));
         program("usr/lib/quorate/libexec/releases", "ln -sfn releases/new " + current);
-        program("bin/deb-systemd-invoke", "exit 1");
-        assertThat(run(1, "quorate/postinst configure 1")).contains("did not start");
+        program("on-restart-quorate", "echo " + stateOfNewProcess + " >$ROOT/state; echo restarted");
+        program("on-stop-quorate", "touch $ROOT/run/pve-cluster/cfs-restart-flag; echo stopped");
+        return current;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, restarted", "false, stopped"})
+    void aReleaseThatDoesNotStartIsReplacedWithThePreviousOne(boolean holdsClients, String lastStep) throws Exception {
+        var current = prepareUpgrade("activating/auto-restart");
+        if (holdsClients) {
+            program("usr/lib/quorate/releases/old/libexec/hold-clients", "");
+        }
+        assertThat(run(1, "quorate/postinst configure 1")).contains(lastStep + "\nThe new release", "it has exited");
         assertThat(Files.readSymbolicLink(current)).isEqualTo(Path.of("releases/old"));
+    }
+
+    /** The clock advances by a second whenever the script pauses. The old release unmounts, as 0.3.0 does. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, 0, has not worked for 25 s",
+        "false, false, 0, has not worked for 120 s",
+        "true, true, 0, not ready within 120 s",
+        "true, false, 30, not ready within 120 s"
+    })
+    void onlyAReleaseThatHangsIsReplacedBeforeTheWatchdogExpires(
+            boolean armed, boolean serves, int cpuPercent, String reason) throws Exception {
+        var current = prepareUpgrade("activating/start");
+        if (armed) {
+            Files.createDirectory(root.resolve("run/watchdog-mux.active"));
+        }
+        Files.createDirectories(root.resolve("etc/pve/priv/lock"));
+        write(root.resolve("etc/pve/.version"), "{}");
+        write(root.resolve("proc/7/stat"), "7 (quorate) S 0 0 0 0 0 0 0 0 0 0 0 0 0 0");
+        program(
+                "on-restart-quorate",
+                "echo activating/start >$ROOT/state"
+                        + (serves ? "" : "; rm -rf $ROOT/etc/pve/.version $ROOT/etc/pve/priv"));
+        program("bin/sleep", """
+                now=$(($(cut -d. -f1 $ROOT/proc/uptime) + 1))
+                echo $now.00 >$ROOT/proc/uptime
+                echo "7 (quorate) S 0 0 0 0 0 0 0 0 0 0 $((now * %d)) 0 0 0" >$ROOT/proc/7/stat
+                """.formatted(cpuPercent));
+        assertThat(run(1, "quorate/postinst configure 1")).contains(reason);
+        assertThat(Files.readSymbolicLink(current)).isEqualTo(Path.of("releases/old"));
+        assertThat(Files.exists(root.resolve("etc/pve/priv"))).isEqualTo(serves);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "success, '', 0, true",
+        "success, restart, 0, false",
+        "signal, '', 0, false",
+        "timeout, stop, 0, true",
+        "exit-code, '', 44, false",
+        "exit-code, '', 45, true"
+    })
+    void callersWaitOnlyForANodeThatIsLikelyToReturn(String result, String job, int awaySeconds, boolean released)
+            throws Exception {
+        run(0, INSTALL);
+        write(root.resolve("proc/mounts"), "quorate " + root + "/etc/pve fuse.quorate rw 0 0\n");
+        write(root.resolve("jobs"), job.isEmpty() ? "" : "7 quorate.service " + job + " running");
+        program("bin/umount", "echo unmounted");
+        program("bin/systemd-notify", "echo $2");
+        var stop = "SERVICE_RESULT=" + result + " " + HOLD + " stopped";
+        run(0, stop);
+        write(root.resolve("proc/uptime"), awaySeconds + ".00");
+        assertThat(run(0, stop).endsWith("unmounted\nFDNAME=mount\nFDNAME=socket\n"))
+                .isEqualTo(released);
+        assertThat(run(0, HOLD + " started; echo >jobs; SERVICE_RESULT=signal " + HOLD + " stopped"))
+                .isEmpty();
+    }
+
+    @Test
+    void strayFilesBlockNeitherStack() throws Exception {
+        for (var command : List.of(INSTALL, REMOVE)) {
+            // A program writes one more while the first attempt fails.
+            for (var stack : List.of("quorate", "originals")) {
+                program("on-start-" + stack, "rm $0; echo late >$ROOT/etc/pve/late; exit 1");
+            }
+            write(root.resolve("etc/pve/nodes/a/early"), "early");
+            write(root.resolve("proc/mounts"), "");
+            assertThat(run(0, command)).contains("while it was not mounted");
+            assertThat(root.resolve("etc/pve")).isEmptyDirectory();
+            assertThat(contents(root.resolve("var/lib/pve-cluster/backup")).values())
+                    .contains("early", "late\n");
+        }
+        assertRuns("originals");
     }
 
     @Test
