@@ -52,6 +52,14 @@
       <artifactId>org.quorate.plugins</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.health</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.quorum</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -76,7 +84,7 @@
             <manifestEntries>
               <Main-Class>org.quorate.cli.Main</Main-Class>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar ../system/org.quorate.events-${project.version}.jar picocli.jar ../system/org.quorate.plugins-${project.version}.jar ../system/org.quorate.operations-${project.version}.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar ../system/org.apache.felix.cm.json-${cm-json.version}.jar ../system/org.osgi.util.converter-${osgi-converter.version}.jar ../system/org.osgi.util.function-${osgi-function.version}.jar</Class-Path>
+              <Class-Path>org.quorate.launcher.jar org.quorate.shell.jar org.quorate.netcheck.jar ../system/org.quorate.events-${project.version}.jar ../system/org.quorate.health-${project.version}.jar org.quorate.quorum.jar picocli.jar ../system/org.quorate.plugins-${project.version}.jar ../system/org.quorate.operations-${project.version}.jar org.quorate.tools.jar commons-compress.jar commons-io.jar commons-lang3.jar ../system/org.apache.felix.cm.json-${cm-json.version}.jar ../system/org.osgi.util.converter-${osgi-converter.version}.jar ../system/org.osgi.util.function-${osgi-function.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

@@ -68,6 +68,12 @@
   </fileSets>
 
   <files>
+    <!-- For quorate doctor on a host without the package. -->
+    <file>
+      <source>packaging/quorate/usr/lib/quorate/libexec/check-absence</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
     <file>
       <source>../bundles/products/notifications/target/notifications-${project.version}.zip</source>
       <outputDirectory>products</outputDirectory>

@@ -341,6 +341,12 @@ class LayeringTest {
                 "events.timeline",
                 "health",
                 "health.report",
+                "health.checks", // doctor applies a node's rules to corosync and pmxcfs
+                "health.files",
+                "quorum",
+                "quorum.votequorum",
+                "ring",
+                "spi.files",
                 "input",
                 "node.mode",
                 "config",

@@ -94,7 +94,7 @@ final class NodeSocket {
     }
 
     /** Returns whether this is the home of quorate.service, which {@code lib/packaged.sh} names. */
-    private static boolean isPackagedHome(Path home) {
+    static boolean isPackagedHome(Path home) {
         var packaged = System.getenv("QUORATE_SYSTEM_HOME");
         return packaged != null && home.equals(Path.of(packaged));
     }

@@ -178,7 +178,8 @@ final class HandBack {
         if (machine.pmxcfsRuns()) {
             throw StartException.environment("pmxcfs runs outside of systemd; stop it");
         }
-        try (var _ = machine.lockHome()) {
+        try (var _ = machine.lockHome();
+                var _ = Databases.reserve(machine.pmxcfsDatabase())) {
             if (withDatabase) {
                 migrated = Databases.read(machine.quorateDatabase());
                 var target = machine.pmxcfsDatabase();

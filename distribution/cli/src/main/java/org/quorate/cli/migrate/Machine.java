@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.cli.Distribution;
 import org.quorate.cli.client.BoundedCommands;
 import org.quorate.cli.client.CommandClient.Answer;
 import org.quorate.input.LimitedInput;
@@ -22,6 +23,8 @@ import org.quorate.launcher.StartException;
  */
 record Machine(Path root, Path home) {
     static final Duration PROGRAM_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration STATE_TIMEOUT = Duration.ofSeconds(10);
 
     Systemd systemd() {
@@ -48,9 +51,18 @@ record Machine(Path root, Path home) {
         return Files.exists(root.resolve("etc/systemd/system/pve-cluster.service.d/20-quorate-pve.conf"));
     }
 
+    /** Returns whether a read of the mount hangs. Another program makes the attempt, because this one could not end it. */
+    boolean mountStalls() {
+        var read = List.of("cat", root.resolve("etc/pve/.version").toString());
+        return BoundedCommands.program(read, MOUNT_TIMEOUT).exitCode() == BoundedCommands.TIMED_OUT;
+    }
+
     /** Checks the quorum and the watchdog of a Proxmox VE host. A script does that, because the way back must not need Java. */
-    void checkAbsence(String purpose, Plan plan) {
-        var answer = run("usr/lib/quorate/libexec/check-absence", purpose);
+    void checkAbsence(String purpose, Plan plan) throws StartException {
+        var installed = root.resolve("usr/lib/quorate/libexec/check-absence");
+        var script =
+                Files.exists(installed) ? installed : Distribution.directory().resolve("lib/check-absence");
+        var answer = BoundedCommands.program(List.of(script.toString(), purpose), PROGRAM_TIMEOUT);
         if (answer.exitCode() == 1 && !answer.output().isBlank()) {
             answer.output().lines().forEach(plan::error);
         } else if (answer.exitCode() != 0) {

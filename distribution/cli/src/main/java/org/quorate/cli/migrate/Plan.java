@@ -28,6 +28,7 @@ final class Plan {
     private record Step(String description, Action action) {}
 
     private final List<String> errors = new ArrayList<>();
+    private final List<String> missingPackage = new ArrayList<>();
     private final List<String> risks = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
@@ -38,6 +39,12 @@ final class Plan {
         errors.add(text);
     }
 
+    /** Records a problem that the installation of the package {@code quorate} resolves. */
+    void missingPackage(String text) {
+        error(text);
+        missingPackage.add(text);
+    }
+
     /** Records a problem that {@code --force} overrides. */
     void risk(String text) {
         risks.add(text);
@@ -45,6 +52,18 @@ final class Plan {
 
     void warning(String text) {
         warnings.add(text);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Returns the problems that would remain with the package {@code quorate} installed. */
+    List<String> obstaclesAfterInstallation() {
+        var obstacles = new ArrayList<>(errors);
+        obstacles.removeAll(missingPackage);
+        obstacles.addAll(risks);
+        return obstacles;
     }
 
     void step(String description, Action action) {

@@ -35,14 +35,20 @@ record ProxmoxChecks(Machine machine, Plan plan) {
         if (quorate.enabled()) {
             plan.error(Unit.QUORATE + " is enabled, but pve-cluster must start it; run 'systemctl disable quorate'");
         }
-        if (!machine.sharesEtc()) {
+        // The package creates the link, unless an earlier home is in its way.
+        if (!machine.sharesEtc()
+                && (!quorate.isMissing() || Files.exists(machine.home().resolve("etc")))) {
             plan.error(machine.home().resolve("etc") + " is not a link to " + machine.corosyncEtc()
                     + "; move the earlier home away, and run 'apt reinstall quorate'");
         }
         shared.dependents(originals, "stop it");
         new ProxmoxDefaults(machine.root().resolve("etc/default/quorate"), plan).check();
         data(shared);
-        machine.checkAbsence("install", plan);
+        if (machine.mountStalls()) {
+            plan.error("pmxcfs does not respond; see 'journalctl -u pve-cluster', and restart that unit");
+        } else {
+            machine.checkAbsence("install", plan);
+        }
     }
 
     private void release() {

@@ -79,6 +79,7 @@ record ProxmoxDefaults(Path file, Plan plan) {
         var line = new ArrayList<>(options);
         line.removeIf(option -> option.matches("-(agent|javaagent|Xrun|XX:StartFlightRecording).*"));
         line.addFirst(System.getProperty("java.home") + "/bin/java");
+        line.add("-XX:-UsePerfData"); // it would leave a directory in /tmp
         line.add("-version");
         var answer = BoundedCommands.program(line, Machine.PROGRAM_TIMEOUT);
         if (answer.exitCode() != 0) {

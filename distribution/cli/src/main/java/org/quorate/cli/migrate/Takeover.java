@@ -91,7 +91,8 @@ final class Takeover {
 
     private void copy(MigrationRecord record) throws StartException, StoreException, IOException {
         var replacement = new HomeReplacement(home);
-        try (var _ = machine.lockHome()) {
+        try (var _ = machine.lockHome();
+                var _ = Databases.reserve(machine.pmxcfsDatabase())) {
             try {
                 stage(replacement.begin());
                 var previous = replacement.commit();

@@ -62,7 +62,9 @@ record TakeoverChecks(Machine machine, Plan plan) {
     }
 
     void ownUnit(Unit quorate) {
-        if (!quorate.isLoaded()) {
+        if (quorate.isMissing()) {
+            plan.missingPackage(Unit.QUORATE + " is " + quorate.loadState() + "; install the package quorate");
+        } else if (!quorate.isLoaded()) {
             plan.error(
                     Unit.QUORATE + " is " + quorate.loadState() + "; install the package quorate, or unmask the unit");
         } else if (quorate.active() || NodeLocation.isRunning(machine.home())) {

@@ -32,6 +32,10 @@ record Unit(String name, String id, String loadState, boolean active, boolean en
         return !id.equals(name);
     }
 
+    boolean isMissing() {
+        return loadState.equals("not-found");
+    }
+
     boolean isMasked() {
         return loadState.equals("masked");
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.transfer.Counters;
 import org.quorate.cli.transfer.Databases;
+import org.quorate.cli.transfer.LocklessWriter;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.launcher.StartException;
 
@@ -266,6 +267,33 @@ class MigrateCommandTest {
         Files.createSymbolicLink(Files.createDirectories(home()).resolve("etc"), root.resolve("etc/corosync"));
         write(root.resolve("etc/default/quorate"), "QUORATE_OPTIONS='--ipc --passive'\nQUORATE_REST=8007\n");
         mark("pve-ha-lrm", "active");
+    }
+
+    @Test
+    void theChecksLeaveARunningPmxcfsAlone() throws Exception {
+        installPackages();
+        Files.delete(root.resolve("units/pve-ha-lrm.service/active"));
+        try (var writer = new LocklessWriter(pmxcfs())) {
+            writer.send("write 5000");
+            writer.send("write 1");
+            run();
+            run("--check-proxmox");
+            migrate();
+            writer.send("write 5000");
+        }
+    }
+
+    @Test
+    void noDatabaseIsMovedWhilePmxcfsRunsOutsideOfSystemd() throws Exception {
+        try (var _ = new LocklessWriter(pmxcfs())) {
+            assertThatThrownBy(() -> migrate("--apply"))
+                    .hasMessageContainingAll("is in use by", "all steps were undone");
+        }
+        takeOverWithoutStart();
+        try (var _ = new LocklessWriter(pmxcfs())) {
+            assertThatThrownBy(() -> migrate("--back", "--apply", "--force"))
+                    .hasMessageContainingAll("is in use by", "all steps were undone");
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.group.host;
 
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.TotemOptions;
 import org.quorate.node.NodeHome;
+import org.quorate.node.mode.PassiveMode;
 import org.quorate.spi.transport.Encryption;
 import org.quorate.spi.transport.TransportSettings;
 import org.quorate.totem.RingSettings;
@@ -38,15 +40,18 @@ final class ConfiguredSettings {
                         totem.netMtuBytes(),
                         totem.tokenMillis(),
                         totem.linkMode(),
-                        encryption(cluster, home),
+                        encryption(cluster, home.configFile()),
                         options(totem)),
                 totem.transport(),
                 cluster.usesHeartbeats());
     }
 
-    private static Optional<Encryption> encryption(ClusterConfig cluster, NodeHome home) throws ConfigurationException {
-        return AuthKey.read(cluster, home.configFile()).map(key -> {
-            key.warning().ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+    static Optional<Encryption> encryption(ClusterConfig cluster, Path file) throws ConfigurationException {
+        return AuthKey.read(cluster, file).map(key -> {
+            // Proxmox VE's pvecm add leaves the key readable on every host, so there only doctor reports it.
+            key.warning()
+                    .filter(_ -> !PassiveMode.isBelowProxmox())
+                    .ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
             var totem = cluster.totem();
             var bytes = key.bytes();
             var encryption = new Encryption(totem.cryptoCipher(), totem.cryptoHash(), bytes);

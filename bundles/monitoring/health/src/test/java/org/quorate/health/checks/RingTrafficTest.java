@@ -89,9 +89,9 @@ class RingTrafficTest {
     @Test
     void onlyTheLinkWithTheHighestPriorityIsActiveInPassiveMode() {
         var links = List.of(0, 1, 2);
-        assertThat(SharedNetworkCheck.activeLinks(links, "passive", Map.of())).containsExactly(0);
-        assertThat(SharedNetworkCheck.activeLinks(links, "passive", Map.of("interface.1.knet_link_priority", "20")))
+        assertThat(SharedNetwork.activeLinks(links, "passive", Map.of())).containsExactly(0);
+        assertThat(SharedNetwork.activeLinks(links, "passive", Map.of("interface.1.knet_link_priority", "20")))
                 .containsExactly(1);
-        assertThat(SharedNetworkCheck.activeLinks(links, "rr", Map.of())).isEqualTo(links);
+        assertThat(SharedNetwork.activeLinks(links, "rr", Map.of())).isEqualTo(links);
     }
 }

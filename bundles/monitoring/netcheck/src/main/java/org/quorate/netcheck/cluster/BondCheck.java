@@ -8,7 +8,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.health.Finding;
-import org.quorate.health.Severity;
 import org.quorate.netcheck.host.Bonds;
 import org.quorate.spi.health.HealthCheck;
 
@@ -36,12 +35,7 @@ public final class BondCheck implements HealthCheck {
             var addresses = configuration.members().local().addresses().values().stream()
                     .map(InetSocketAddress::getAddress)
                     .toList();
-            findings = Bonds.ofMachine().weaknesses(addresses).stream()
-                    .map(weakness -> Finding.ofNode(
-                            weakness.serious() ? Severity.WARNING : Severity.INFO,
-                            "the ring's " + weakness.text(),
-                            weakness.remedy()))
-                    .toList();
+            findings = Bonds.ofMachine().health(addresses);
             dueNanos = System.nanoTime() + INTERVAL_NANOS;
         }
         return findings;

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.quorate.health.Severity;
 import org.quorate.netcheck.Defect;
 import org.quorate.netcheck.Finding;
 
@@ -31,6 +32,16 @@ public record Bonds(Path folder) {
     /** Those of this machine. */
     public static Bonds ofMachine() {
         return new Bonds(Path.of("/sys/class/net"));
+    }
+
+    /** Returns the findings of {@code quorate doctor} for the bonds below the ring's addresses. */
+    public List<org.quorate.health.Finding> health(Collection<InetAddress> addresses) {
+        return weaknesses(addresses).stream()
+                .map(weakness -> org.quorate.health.Finding.ofNode(
+                        weakness.serious() ? Severity.WARNING : Severity.INFO,
+                        "the ring's " + weakness.text(),
+                        weakness.remedy()))
+                .toList();
     }
 
     /**

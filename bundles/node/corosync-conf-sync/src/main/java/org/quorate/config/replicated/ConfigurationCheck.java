@@ -1,5 +1,6 @@
 package org.quorate.config.replicated;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.osgi.service.component.annotations.Activate;
@@ -51,7 +52,7 @@ public final class ConfigurationCheck implements HealthCheck {
                 .ifPresent(split -> findings.add(
                         Finding.ofNode(Severity.WARNING, split.file() + " " + split.message(), split.nextStep())));
         if (PassiveMode.isBelowProxmox()) {
-            findings.addAll(nextStart());
+            findings.addAll(localFiles(home.configFile()));
         }
         trials.pending()
                 .ifPresent(pending -> findings.add(Finding.ofCluster(
@@ -71,11 +72,16 @@ public final class ConfigurationCheck implements HealthCheck {
     }
 
     /** Checks the local files, which Proxmox VE's procedures edit directly. */
-    private List<Finding> nextStart() {
+    static List<Finding> localFiles(Path file) {
         try {
-            AuthKey.read(ClusterConfig.load(home.configFile()), home.configFile())
-                    .ifPresent(AuthKey::clear);
-            return List.of();
+            var key = AuthKey.read(ClusterConfig.load(file), file);
+            key.ifPresent(AuthKey::clear);
+            return key.flatMap(AuthKey::warning).stream()
+                    .map(warning -> Finding.ofNode(
+                            Severity.WARNING,
+                            warning,
+                            "change the mode on each host; Proxmox VE's 'pvecm add' leaves it readable"))
+                    .toList();
         } catch (ConfigurationException e) {
             return List.of(Finding.ofNode(
                     Severity.WARNING,

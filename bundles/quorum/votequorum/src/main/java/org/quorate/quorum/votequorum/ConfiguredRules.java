@@ -5,6 +5,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.config.ActiveConfiguration;
+import org.quorate.config.ClusterConfig;
+import org.quorate.config.ClusterMembers;
 import org.quorate.config.QuorumOptions;
 import org.quorate.quorum.votes.TieBreaker;
 import org.quorate.quorum.votes.UnusableRulesException;
@@ -21,17 +23,17 @@ final class ConfiguredRules {
 
     /** Returns the rules that will apply once these nodes are removed from the configuration. */
     static VoteRules without(ActiveConfiguration configuration, Set<Integer> removed) throws UnusableRulesException {
-        var members = configuration.members();
+        return without(configuration.cluster(), configuration.members(), removed);
+    }
+
+    static VoteRules without(ClusterConfig cluster, ClusterMembers members, Set<Integer> removed)
+            throws UnusableRulesException {
         var votes = new TreeMap<Integer, Integer>(Integer::compareUnsigned);
-        if (!configuration.cluster().nodes().isEmpty()) {
+        if (!cluster.nodes().isEmpty()) {
             members.nodes().forEach(node -> votes.put(node.nodeId(), node.votes()));
         }
         votes.keySet().removeAll(removed);
-        return VoteRules.of(
-                members.localNodeId(),
-                members.local().votes(),
-                votes,
-                options(configuration.cluster().quorum()));
+        return VoteRules.of(members.localNodeId(), members.local().votes(), votes, options(cluster.quorum()));
     }
 
     private static VoteOptions options(QuorumOptions quorum) throws UnusableRulesException {

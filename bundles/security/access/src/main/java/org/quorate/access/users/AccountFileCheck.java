@@ -8,7 +8,12 @@ import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
 
 /** Reports the lines of the account files that are invalid or have no effect. */
-record AccountFileCheck(Set<String> pluginPrivileges) implements FileCheck {
+public record AccountFileCheck(Set<String> pluginPrivileges) implements FileCheck {
+    /** Creates the check for a host without a node, and so without plugins. */
+    public AccountFileCheck() {
+        this(Set.of());
+    }
+
     @Override
     public List<String> files() {
         return List.of(AccountFiles.USERS, Passwords.FILE, Secrets.FILE);
