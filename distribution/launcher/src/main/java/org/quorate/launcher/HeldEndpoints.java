@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +42,10 @@ final class HeldEndpoints implements ClientEndpoints {
     private final Places places;
     private final Executor afterIdleTimeout;
     private final Map<Kind, Endpoint> held = new EnumMap<>(Kind.class);
+
+    /** The endpoints that a bundle opens itself. */
+    private final Set<Kind> ceded = EnumSet.noneOf(Kind.class);
+
     private boolean released = true;
     private boolean restarting;
     private OptionalLong quorumDeadline = OptionalLong.empty();
@@ -83,6 +89,12 @@ final class HeldEndpoints implements ClientEndpoints {
         }
     }
 
+    /** Closes an endpoint until the next {@link #lease}, so that a bundle can open its own. */
+    synchronized void cede(Kind kind) {
+        ceded.add(kind);
+        Optional.ofNullable(held.get(kind)).ifPresent(Endpoint::drop);
+    }
+
     @Override
     public synchronized Duration quorumTimeout() {
         if (!restarting) {
@@ -95,6 +107,7 @@ final class HeldEndpoints implements ClientEndpoints {
 
     @Override
     public synchronized Optional<Lease> lease(Kind kind) {
+        ceded.remove(kind);
         return released ? Optional.empty() : endpoint(kind).map(Endpoint::lease);
     }
 
@@ -103,7 +116,9 @@ final class HeldEndpoints implements ClientEndpoints {
         if (present != null && kind == Kind.MOUNT && mountPoint().isEmpty()) {
             present.drop();
         }
-        if (!held.containsKey(kind) && (kind == Kind.SOCKET || places.mount().isPresent())) {
+        if (!held.containsKey(kind)
+                && !ceded.contains(kind)
+                && (kind == Kind.SOCKET || places.mount().isPresent())) {
             try {
                 Files.deleteIfExists(stateFile(kind));
                 int descriptor = kind == Kind.SOCKET ? UnixSockets.listen(places.socket()) : mount();
@@ -176,6 +191,9 @@ final class HeldEndpoints implements ClientEndpoints {
                 mountPoint().ifPresent(MountPoint::abort);
             }
             UnixSockets.close(descriptor);
+            if (kind == Kind.SOCKET) {
+                UnixSockets.awaitUnbound(places.socket()); // the store closes its duplicate asynchronously
+            }
             deleteState();
         }
 

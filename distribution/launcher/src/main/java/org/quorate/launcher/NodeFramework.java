@@ -61,7 +61,7 @@ final class NodeFramework {
             NodeLog.stoppingWhen(() -> (felix.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0);
             felix.getBundleContext().addServiceListener(logging, LogConfiguration.FILTER);
             if (options.dropIn().proxmox()) {
-
+                host.watch(felix.getBundleContext());
                 felix.getBundleContext()
                         .registerService(
                                 Predicate.class,

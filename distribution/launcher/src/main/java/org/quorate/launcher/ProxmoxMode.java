@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.BundleContext;
 import org.quorate.clusterfs.fuse.kernel.LockFile;
 import org.quorate.input.IoErrors;
 import org.quorate.node.lifecycle.NodeLifecycle;
@@ -101,6 +102,11 @@ final class ProxmoxMode implements AutoCloseable {
         report.accept("the ring is not started, so the cluster file system is read-only: " + reason
                 + "; after correcting that, run 'systemctl restart corosync'");
         return options.withEngine(PassiveMode.NO_ENGINE);
+    }
+
+    /** Watches a new framework for bundles that do not lease their endpoints. */
+    void watch(BundleContext framework) {
+        endpoints.map(OlderServers::new).ifPresent(framework::addBundleListener);
     }
 
     /** Returns whether {@code pve-cluster} is stopped, so that other programs may be changing the database. */

@@ -13,6 +13,8 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.quorate.support.Native;
 
 /** The uses of Unix domain sockets that the JDK does not support: datagrams, descriptors and abstract names. Thread safe. */
@@ -35,6 +37,7 @@ final class UnixSockets {
 
     private static final int MAX_PATH_BYTES = 107;
     private static final long TIMEOUT_SECONDS = 2;
+    private static final long BIND_PAUSE_NANOS = 10_000_000;
 
     private static final MethodHandle SOCKET =
             Native.linkWithErrno("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
@@ -97,6 +100,30 @@ final class UnixSockets {
 
     /** Returns the descriptor of a new listening socket. Its abstract name is padded with zeros, as libqb's clients expect. */
     static int listen(String name) throws IOException {
+        int socket = bind(name);
+        try {
+            checked((_, errno) -> (int) LISTEN.invokeExact(errno, socket, BACKLOG));
+            return socket;
+        } catch (IOException e) {
+            close(socket);
+            throw e;
+        }
+    }
+
+    /** Waits up to 2 s until a name of {@link #listen} is free. */
+    static void awaitUnbound(String name) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (System.nanoTime() - deadline < 0) {
+            try {
+                close(bind(name));
+                return;
+            } catch (IOException _) {
+                LockSupport.parkNanos(BIND_PAUSE_NANOS);
+            }
+        }
+    }
+
+    private static int bind(String name) throws IOException {
         try (var arena = Arena.ofConfined()) {
             var address = arena.allocate(Short.BYTES + MAX_PATH_BYTES + 1, Short.BYTES)
                     .copyFrom(address(arena, "@" + name));
@@ -104,7 +131,6 @@ final class UnixSockets {
                     (_, errno) -> (int) SOCKET.invokeExact(errno, (int) AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
             try {
                 checked((_, errno) -> (int) BIND.invokeExact(errno, socket, address, (int) address.byteSize()));
-                checked((_, errno) -> (int) LISTEN.invokeExact(errno, socket, BACKLOG));
                 return socket;
             } catch (IOException e) {
                 close(socket);

@@ -108,6 +108,16 @@ class HeldEndpointsTest {
     }
 
     @Test
+    void aCededEndpointStaysClosedUntilABundleLeasesIt() throws IOException {
+        endpoints.cede(Kind.SOCKET);
+        endpoints.open();
+        assertThat(listens()).isFalse();
+        assertThat(stored).isEmpty();
+        assertThat(endpoints.lease(Kind.SOCKET)).isPresent();
+        assertThat(listens()).isTrue();
+    }
+
+    @Test
     void callersWaitForQuorumOnlyAfterARestart() {
         assertThat(endpoints.quorumTimeout()).isZero();
         endpoints.setRestarting(true);

@@ -155,7 +155,7 @@ class CatchingUpTest {
     @Test
     void membersOfAnOlderReleaseCannotProvideTheFile() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
-            machines.install(1, RollingUpgradeTest.release("0.2.0"));
+            machines.install(1, Releases.program("0.2.0"));
             create(machines);
             machines.done(1, "addnode", "n2", "--link0", machines.address(0, 2));
             machines.copyFiles(1, 2);

@@ -24,7 +24,7 @@ class GuestUpgradeTest {
 
     private final Path directory;
     private final BareMachines machines;
-    private final Program released = RollingUpgradeTest.release("0.2.0");
+    private final Program released = Releases.program("0.2.0");
     private final Set<Integer> upgraded = new HashSet<>();
 
     GuestUpgradeTest(@TempDir Path directory) {

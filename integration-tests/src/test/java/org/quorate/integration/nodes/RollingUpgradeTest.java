@@ -3,7 +3,6 @@ package org.quorate.integration.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.integration.corosync.Command;
 
 /** Upgrades a cluster of a release node by node, while a client writes and an HA service runs. */
 @Tag("system")
@@ -36,31 +34,17 @@ class RollingUpgradeTest {
 
     @Test
     void fromTheLastRelease() throws Exception {
-        upgradeFrom(release("0.3.0"), Tokens.NEED_A_GRANT);
+        upgradeFrom(Releases.program("0.3.0"), Tokens.NEED_A_GRANT);
     }
 
     @Test
     void fromRelease020() throws Exception {
-        upgradeFrom(release("0.2.0"), Tokens.HAVE_ROOT_ACCESS);
+        upgradeFrom(Releases.program("0.2.0"), Tokens.HAVE_ROOT_ACCESS);
     }
 
     @Test
     void fromTheFirstRelease() throws Exception {
-        upgradeFrom(release("0.1.0"), Tokens.HAVE_ROOT_ACCESS);
-    }
-
-    /** Returns the program of a release. The first use on a machine builds it from the Git history, which takes minutes. */
-    static Program release(String version) {
-        Requires.programs("git", "flock");
-        if (Files.notExists(Path.of("../.git"))) {
-            Requires.skip("building release " + version + " needs a Git clone");
-        }
-        var directory = Command.of("../cnf/release/distribution", version)
-                .output()
-                .lines()
-                .toList()
-                .getLast();
-        return new Program(Path.of(directory, "bin/quorate"));
+        upgradeFrom(Releases.program("0.1.0"), Tokens.HAVE_ROOT_ACCESS);
     }
 
     private void upgradeFrom(Program previous, Tokens tokens) throws Exception {

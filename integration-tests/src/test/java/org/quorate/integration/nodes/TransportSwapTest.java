@@ -152,7 +152,7 @@ class TransportSwapTest {
     void aMemberOfTheLastReleaseTakesPart() throws Exception {
         try (var machines = new BareMachines(directory, 181);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            machines.install(2, RollingUpgradeTest.release("0.3.0"));
+            machines.install(2, Releases.program("0.3.0"));
             machines.done(1, "create", "mixed", "--name", "n1", "--link0", machines.address(0, 1));
             machines.start(1);
             machines.awaitVotes(1, 1);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.nodes.Await;
+import org.quorate.integration.nodes.Releases;
 
 /** Takes stand-in Proxmox VE hosts to {@code quorate-pve} and back, under writes and lock renewals. Each step builds on the last. */
 @Tag("system")
@@ -364,6 +365,26 @@ class ProxmoxHostTest {
         assertThat(machines.type(4, "cat /etc/pve/newcomer; pvesh"))
                 .startsWith("own\nmore\n")
                 .doesNotContain("nodelist");
+    }
+
+    @Test
+    @Order(115)
+    void theMountAndTheSocketOfTheLastReleaseCanBeSwappedIn() throws IOException {
+        var bundles = List.of("org.quorate.clusterfs.fuse", "org.quorate.ipc.pve2");
+        var clients = "timeout -s KILL 20 cat /etc/pve/newcomer; pvesh";
+        for (var name : bundles) {
+            Files.copy(
+                    Releases.distribution("0.3.0").resolve("system/" + name + "-0.3.0-SNAPSHOT.jar"),
+                    machines.share().resolve(name + ".jar"));
+            hosts.undisturbed(4, "quorate bundle update %s /share/%<s.jar; %s".formatted(name, clients));
+        }
+        hosts.undisturbed(4, "systemctl restart pve-cluster; " + clients);
+        bundles.forEach(name -> hosts.undisturbed(4, "quorate bundle update " + name + "; " + clients));
+        // These bundles open their own endpoints, so the daemons have seen a gap. The next restart must hide its gap
+        // again.
+        hosts.undisturbed(4, "systemctl restart quorate; " + clients);
+        hosts.takeLog(4);
+        hosts.undisturbed(4, "systemctl restart quorate; " + clients);
     }
 
     @Test
