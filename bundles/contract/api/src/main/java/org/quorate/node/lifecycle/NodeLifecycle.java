@@ -49,6 +49,9 @@ public final class NodeLifecycle {
         }
     }
 
+    /** The system property that the mount bundle of release 0.3.0 sets instead of calling {@link #setMounted}. */
+    private static final String MOUNTED_BY_OLDER_BUNDLE = "quorate.mounted";
+
     /** A blocked call outlives a restart of the framework, so these belong to the process. */
     private static final NamedLocks LOCKS = new NamedLocks();
 
@@ -164,7 +167,7 @@ public final class NodeLifecycle {
 
     /** Returns whether this process serves the mount. The mount table would also list the mount of a dead process. */
     public boolean isMounted() {
-        return mounted;
+        return mounted || Boolean.getBoolean(MOUNTED_BY_OLDER_BUNDLE);
     }
 
     /** Records whether this process serves the mount. */
