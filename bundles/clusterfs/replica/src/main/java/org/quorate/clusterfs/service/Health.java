@@ -44,12 +44,24 @@ final class Health {
 
     /** Sets the problem of this kind, which is one word. Does nothing if the problem is already set. */
     synchronized void report(String kind, String message, boolean blocksWrites) {
-        var line = message.replaceAll("\\R", " ");
+        if (set(kind, message, blocksWrites)) {
+            LOG.log(Level.ERROR, "clusterfs: {0}", oneLine(message));
+        }
+    }
+
+    /** Like {@link #report}, but leaves the node's log to the caller. Returns whether the problem is new. */
+    synchronized boolean set(String kind, String message, boolean blocksWrites) {
+        var line = oneLine(message);
         var problem = new Problem(line.substring(0, Math.min(line.length(), MAX_MESSAGE_CHARACTERS)), blocksWrites);
-        if (!problem.equals(byKind.put(kind, problem))) {
-            LOG.log(Level.ERROR, "clusterfs: {0}", line);
+        boolean changed = !problem.equals(byKind.put(kind, problem));
+        if (changed) {
             enqueue(new Entry(ClusterLog.ERROR, line));
         }
+        return changed;
+    }
+
+    private static String oneLine(String message) {
+        return message.replaceAll("\\R", " ");
     }
 
     /** Ends the problem of this kind and logs the message, unless that is null. Does nothing if there is no such problem. */

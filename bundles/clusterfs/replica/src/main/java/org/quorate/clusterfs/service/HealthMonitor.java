@@ -107,7 +107,8 @@ final class HealthMonitor {
             health.resolve(
                     TreeProblem.STORE_DAMAGED, "the damaged database was replaced with a copy from the other nodes");
         } else {
-            health.report(TreeProblem.STORE_DAMAGED, damage, true);
+            // Damage writes the log line, when it is known whether the node stops or waits for a copy.
+            var _ = health.set(TreeProblem.STORE_DAMAGED, damage, true);
         }
     }
 

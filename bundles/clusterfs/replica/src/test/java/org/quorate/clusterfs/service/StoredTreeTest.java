@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,6 +106,24 @@ class StoredTreeTest {
         assertThat(node.fatal).singleElement().asString().contains("row 3 ('x') is in directory 2, which is missing");
         assertThat(store.rows).hasSize(2);
         assertThat(store.replaced).isZero();
+    }
+
+    @Test
+    void damageThatStopsTheNodeIsNotLoggedASecondTime() throws Exception {
+        var logged = new CopyOnWriteArrayList<String>();
+        var logger = Logger.getLogger(Health.class.getName());
+        logger.setFilter(record -> logged.add(new SimpleFormatter().formatMessage(record)));
+        try {
+            var store = new FakeStore();
+            store.damage = StoreException.damaged("lonely.db: is damaged", null);
+            var node = nodes.load(1, store);
+            node.until(_ -> node.tree.problems().toString().contains("lonely.db"));
+            node.configured(1).until(_ -> !node.fatal.isEmpty());
+            assertThat(node.fatal).singleElement().asString().contains("lonely.db");
+            assertThat(logged).noneMatch(line -> line.contains("lonely.db"));
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test
