@@ -14,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.framework.wiring.FrameworkWiring;
@@ -75,7 +76,7 @@ public final class LeakProbe {
             var framework = context.getBundle(0).adapt(FrameworkWiring.class);
             framework.resolveBundles(List.of(bundle));
             track(name);
-            bundle.update();
+            reload(bundle);
             if (framework.getRemovalPendingBundles().contains(bundle)) {
                 var refreshed = new CountDownLatch(1);
                 framework.refreshBundles(List.of(bundle), _ -> refreshed.countDown());
@@ -91,7 +92,7 @@ public final class LeakProbe {
         var bundle = bundle(name);
         outsideTheSession(() -> {
             for (int i = 0; i < times; i++) {
-                bundle.update();
+                reload(bundle);
                 LockSupport.parkNanos(i % 40 * 250_000L); // varies the point at which the stop meets the delivery
             }
             return bundle;
@@ -129,6 +130,17 @@ public final class LeakProbe {
     /** Counts the current class loader of a bundle as old. The caller then replaces or removes the bundle. */
     public void track(String name) {
         replaced.add(new Replaced(name, new WeakReference<>(wiring(bundle(name)).getClassLoader())));
+    }
+
+    /** Takes the steps of {@code bundle:update}, which refuses the plugin manager itself. */
+    private void reload(Bundle bundle) throws BundleException {
+        boolean running = (bundle.getState() & (Bundle.STARTING | Bundle.ACTIVE)) != 0;
+        bundle.stop(Bundle.STOP_TRANSIENT);
+        bundle.update();
+        if (running) {
+            context.getBundle(0).adapt(FrameworkWiring.class).resolveBundles(List.of(bundle));
+            bundle.start(Bundle.START_TRANSIENT);
+        }
     }
 
     private Bundle bundle(String name) {

@@ -1,6 +1,7 @@
 package org.quorate.shell.command;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -8,6 +9,7 @@ import org.apache.felix.service.command.CommandSession;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.wiring.FrameworkWiring;
 import org.quorate.shell.guard.FailureLog;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.support.ProductPart;
@@ -26,6 +28,14 @@ record BundleChanges(BundleContext context, Path deploy) {
             throw new CommandFailedException("bundle 0 is the framework itself; 'quorate node stop' stops the node");
         }
         return bundle;
+    }
+
+    /** Resolves first, because Felix fails a start that has to resolve the bundle while another thread does the same. */
+    static void start(BundleContext context, Bundle bundle, int options) throws BundleException {
+        if (bundle.getState() == Bundle.INSTALLED) {
+            context.getBundle(0).adapt(FrameworkWiring.class).resolveBundles(List.of(bundle));
+        }
+        bundle.start(options);
     }
 
     static Bundle stoppable(CommandSession session, BundleContext context, String text) throws CommandFailedException {

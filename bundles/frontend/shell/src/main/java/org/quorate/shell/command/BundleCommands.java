@@ -38,7 +38,7 @@ public final class BundleCommands {
     @Audited
     public BundleState start(@Descriptor("id or symbolic name") String bundle) throws CommandFailedException {
         var found = BundleChanges.find(context, bundle);
-        return change(found, "start", found::start);
+        return change(found, "start", () -> BundleChanges.start(context, found, 0));
     }
 
     /** Does nothing if it is not active. */

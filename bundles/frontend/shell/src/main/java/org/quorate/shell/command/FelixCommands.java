@@ -63,13 +63,12 @@ public final class FelixCommands {
             if (text.contains(":")) {
                 BundleChanges.perform(
                         "start a bundle from a URL",
-                        () -> context.getBundle(0)
-                                .getBundleContext()
-                                .installBundle(text)
-                                .start(options));
+                        () -> BundleChanges.start(
+                                context, context.getBundle(0).getBundleContext().installBundle(text), options));
             } else {
                 var bundle = BundleChanges.find(context, text);
-                BundleChanges.perform("start " + bundle.getSymbolicName(), () -> bundle.start(options));
+                BundleChanges.perform(
+                        "start " + bundle.getSymbolicName(), () -> BundleChanges.start(context, bundle, options));
             }
         }
     }

@@ -266,7 +266,7 @@ final class Deployer {
             } else if (name.equals(Bundles.name(framework.context().getBundle()))) {
                 throw new PluginException("the plugin manager cannot reload itself; restart the node instead");
             } else {
-                bundle.update();
+                framework.wiring().reload(bundle);
             }
         } catch (BundleException e) {
             throw new PluginException(e.getMessage() + "; see the node's log for details");

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.hooks.resolver.ResolverHookFactory;
 import org.osgi.framework.namespace.HostNamespace;
@@ -179,6 +180,24 @@ final class Wiring {
             throw new PluginException("the framework did not refresh the dependent bundles; restart the node");
         }
         framework.resolveBundles(stopped);
+    }
+
+    /**
+     * Loads a bundle again from its location. {@link Bundle#update()} alone would resolve a running bundle while it holds the bundle's
+     * lock. Felix then fails the start if another thread resolves the same bundle, as a search for its entries does.
+     */
+    void reload(Bundle bundle) throws BundleException {
+        if ((bundle.getState() & (Bundle.STARTING | Bundle.ACTIVE)) == 0) {
+            bundle.update();
+            return;
+        }
+        bundle.stop(Bundle.STOP_TRANSIENT);
+        try {
+            bundle.update();
+        } finally {
+            resolve(bundle);
+            bundle.start(Bundle.START_TRANSIENT);
+        }
     }
 
     /** Returns whether a bundle is resolved, after trying to resolve it. */

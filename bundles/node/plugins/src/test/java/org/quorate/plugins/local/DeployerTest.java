@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.namespace.HostNamespace;
 import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleWiring;
@@ -295,6 +298,37 @@ class DeployerTest {
         Files.writeString(file, "not a JAR");
         assertThatThrownBy(() -> reload(node, "a")).hasMessageContaining("truncated");
         assertThat(node.active()).containsExactly("a 2.0.0", "b 1.0.0");
+    }
+
+    /** The Configurator reads a bundle in this way, and may still do so for the previous start. */
+    @Test
+    void aBuiltInBundleRunsAfterAReloadDuringWhichAnotherThreadResolvedIt() throws Exception {
+        builtIn("a", "1");
+        var node = start();
+        var bundle = node.bundles().getFirst();
+        var reader = Thread.ofPlatform().unstarted(() -> bundle.findEntries("OSGI-INF", "*", false));
+        node.context().addBundleListener((SynchronousBundleListener) event -> {
+            if (event.getType() == BundleEvent.UPDATED) {
+                reader.start();
+                while (reader.isAlive() && reader.getState() != Thread.State.WAITING) {
+                    Thread.onSpinWait(); // until it holds the framework's lock and waits for the bundle's
+                }
+            }
+        });
+        CALLS.clear();
+        reload(node, "a");
+        reader.join();
+        assertThat(CALLS).containsExactly("stop a 1.0.0", "start a 1.0.0");
+        assertThat(node.active()).containsExactly("a 1.0.0");
+    }
+
+    @Test
+    void aStoppedBuiltInBundleStaysStoppedAfterAReload() throws Exception {
+        builtIn("a", "1");
+        var node = start();
+        node.bundles().getFirst().stop(Bundle.STOP_TRANSIENT);
+        reload(node, "a");
+        assertThat(node.active()).isEmpty();
     }
 
     private static void reload(EmbeddedNode node, String name) throws Exception {

@@ -14,6 +14,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.apache.felix.framework.Felix;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.quorate.node.demand.NodeFeatures;
@@ -75,6 +76,10 @@ final class EmbeddedNode {
                 .resolve(".partial");
         new JarOutputStream(Files.newOutputStream(partial), manifest).close();
         return Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    BundleContext context() {
+        return felix.getBundleContext();
     }
 
     Deployer deployer() {
