@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
@@ -13,13 +12,11 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.spi.operation.OperationException;
+import org.quorate.support.SpaceReserve;
 
 /** Writes the body of an upload to a file, and verifies it. */
 record Transfer(InputStream body, MessageDigest digest, Optional<String> checksum) {
     private static final long MIB = 1 << 20;
-
-    /** Guests and the node's database often share the file system, so an upload leaves this much free, or 5% if that is less. */
-    private static final long RESERVE_BYTES = 256 * MIB;
 
     /** Progress is logged and flushed in these steps, so that no long fsync delays the other users of the disk. */
     private static final long STEP_BYTES = 128 * MIB;
@@ -30,13 +27,10 @@ record Transfer(InputStream body, MessageDigest digest, Optional<String> checksu
         long total = 0;
         try (var channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             var out = new DigestOutputStream(Channels.newOutputStream(channel), digest);
-            var store = Files.getFileStore(file);
-            long reserve = Math.min(RESERVE_BYTES, store.getTotalSpace() / 20);
+            var reserve = SpaceReserve.of(file);
             var buffer = new byte[BUFFER_BYTES];
             for (int count = read(buffer); count > 0; count = read(buffer)) {
-                if (reserve > 0 && total % MIB == 0 && store.getUsableSpace() < reserve) {
-                    throw new IOException("the storage is almost full after " + total / MIB + " MiB");
-                }
+                reserve.require(count);
                 out.write(buffer, 0, count);
                 total += count;
                 if (total % STEP_BYTES == 0) {
