@@ -37,8 +37,23 @@ public interface Tasks {
         void run(Consumer<String> log) throws Exception;
     }
 
+    /** Work that {@link #stop} can end. It declares its safe places with {@link Cancellation}, and undoes its changes when it is stopped. */
+    @FunctionalInterface
+    interface Stoppable extends Work {}
+
     /** Runs work as a task, on a new thread of this process. Parameters, result and failure are as for {@link #start}. */
     String run(String type, String subject, String user, Work work) throws IOException;
+
+    /**
+     * Asks a task to stop, and returns before it has cleaned up. Its exit status becomes {@code stopped by USER}, unless it has already done
+     * all its work. A task that has ended is ignored. The caller must have authorized the request.
+     *
+     * @param task a result of {@link #list} or {@link #find}
+     * @return why the task cannot be stopped; empty if the request was accepted
+     */
+    default Optional<String> stop(Task task, String user) {
+        return Optional.of("this node cannot stop tasks");
+    }
 
     /** Lists this node's tasks, newest first: all if the caller has {@code Sys.Audit} on the node, otherwise the caller's own. */
     List<Task> list(Caller caller);

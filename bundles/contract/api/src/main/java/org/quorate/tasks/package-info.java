@@ -1,6 +1,6 @@
 /** Long-running operations of a node, named and listed as in Proxmox VE. See {@link org.quorate.tasks.Tasks}. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.tasks;
 

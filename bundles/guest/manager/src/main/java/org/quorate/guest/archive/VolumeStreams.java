@@ -18,6 +18,7 @@ import org.quorate.spi.guest.DiskImage;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.storage.Volume;
 import org.quorate.support.Programs;
+import org.quorate.tasks.Cancellation;
 
 /**
  * Converts active volumes to streams and back: a disk as {@link Extents}, and a directory with GNU tar.
@@ -44,6 +45,12 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
 
     /** Writes the content of a volume. */
     public void save(Volume volume, OutputStream out, Transfer transfer) throws IOException, InterruptedException {
+        try (var _ = Cancellation.interruptible()) {
+            write(volume, out, transfer);
+        }
+    }
+
+    private void write(Volume volume, OutputStream out, Transfer transfer) throws IOException, InterruptedException {
         if (isDirectory(volume)) {
             tar(
                     volume,
@@ -61,6 +68,12 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
 
     /** Fills a new volume durably. */
     public void load(InputStream in, Volume volume, Transfer transfer) throws IOException, InterruptedException {
+        try (var _ = Cancellation.interruptible()) {
+            fill(in, volume, transfer);
+        }
+    }
+
+    private void fill(InputStream in, Volume volume, Transfer transfer) throws IOException, InterruptedException {
         if (!isDirectory(volume)) {
             try (var disk = open(volume, true)) {
                 Extents.decode(in, disk, transfer);

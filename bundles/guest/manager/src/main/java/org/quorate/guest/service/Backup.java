@@ -27,6 +27,7 @@ import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.storage.StorageException;
 import org.quorate.support.DurableFiles;
+import org.quorate.tasks.Cancellation;
 
 /** Performs one request to write stopped guests to archives. The constructor checks the request. */
 final class Backup {
@@ -114,6 +115,7 @@ final class Backup {
         return tasks.run("vzdump", subject, caller.getName(), log -> {
             var failures = new ArrayList<String>();
             for (var guest : guests) {
+                Cancellation.check();
                 try (var stopped = StoppedGuest.reserve(host, guest, "vzdump", log)) {
                     save(stopped, line -> log.accept(guest + ": " + line));
                 } catch (GuestException e) {
@@ -141,6 +143,7 @@ final class Backup {
                         var archive = new ArchiveWriter(Channels.newOutputStream(file), compress)) {
                     write(stopped, archive, log);
                 }
+                Cancellation.check();
                 var name = Stream.iterate(LocalDateTime.now(ZoneId.systemDefault()), time -> time.plusSeconds(1))
                         .map(time -> stem + TIME.format(time) + ".qva")
                         .filter(candidate -> !Files.exists(directory.resolve(candidate)))

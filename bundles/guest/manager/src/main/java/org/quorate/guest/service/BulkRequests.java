@@ -20,6 +20,7 @@ import org.quorate.ha.HighAvailability;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Values;
 import org.quorate.support.Overlapping;
+import org.quorate.tasks.Cancellation;
 
 /** Starts or stops the guests of this node in their {@code startup} order. The failure of one guest does not end a run. */
 record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, BootRecord boot, Pause pause) {
@@ -85,7 +86,7 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         var startups = startups(guests, log);
         var workers = new Workers(maxWorkers(), log, this::outage);
         int remaining = guests.size();
-        try {
+        try (var _ = Cancellation.interruptible()) {
             for (var group : order(startups).start()) {
                 for (var guest : group) {
                     remaining--;
@@ -101,6 +102,9 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
             }
             workers.awaitAll();
         } finally {
+            if (Cancellation.isRequested()) {
+                workers.awaitRest(); // A start that has begun is completed.
+            }
             workers.interrupt();
         }
         return workers.failed();
@@ -191,7 +195,7 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
             throws GuestException, InterruptedException {
         var startups = startups(guests, log);
         var workers = new Workers(maxWorkers(), log, this::outage);
-        try {
+        try (var _ = Cancellation.interruptible()) {
             for (var group : order(startups).stop()) {
                 for (var guest : group) {
                     workers.launch(
@@ -205,6 +209,9 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
             workers.awaitAll();
         } finally {
             workers.interrupt();
+            if (Cancellation.isRequested()) {
+                workers.awaitRest();
+            }
         }
         requireSuccess(workers.failed(), "stop");
     }

@@ -18,6 +18,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -53,9 +54,13 @@ record ColdStart(GuestHost host, BulkRequests bulk, Consumer<List<Finding>> wait
                 boot.finish();
             } else {
                 bulk.tasks().run(BulkRequests.START_ALL, "", UserConfig.AUTOMATIC, log -> {
-                    try {
+                    try (var _ = Cancellation.interruptible()) {
                         startGuests(log);
                     } finally {
+                        if (Cancellation.isRequested()) {
+                            boot.finish(); // A restart of the node's process must not undo the operator's decision.
+                        }
+
                         waits.accept(List.of());
                     }
                 });

@@ -8,6 +8,7 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
+import org.quorate.tasks.Cancellation;
 
 /** Performs one request to copy a disk of a stopped guest to another storage or format, and to attach the copy in its place. */
 final class DiskMove {
@@ -72,6 +73,7 @@ final class DiskMove {
                 var copy = volumes.addCopy(
                         disk, storage, format, stopped.reserved().activate(disk), bytesPerSecond, log);
                 stopped.verify();
+                Cancellation.commit("the copy is complete");
                 edit.delete(key, delete, false);
                 edit.set(key, copy.format(), false);
                 written = edit.write(log);

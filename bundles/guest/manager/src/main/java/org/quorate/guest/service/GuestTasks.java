@@ -6,15 +6,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.Tasks;
 import org.quorate.tree.Author;
 
 /** Runs operations on guests as tasks, in the name of their callers, and can abort them. */
 final class GuestTasks {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** The types of the tasks that an operator can stop. Their work uses {@link Cancellation}. */
+    private static final Pattern STOPPABLE =
+            Pattern.compile("(qm|vz)(clone|config|create|move|reboot|restore|shutdown)|startall|stopall|vzdump");
 
     /** The work of a task. */
     @FunctionalInterface
@@ -40,8 +46,10 @@ final class GuestTasks {
 
     /** Starts a task and returns its UPID. */
     String run(String type, String subject, String user, Work work) throws GuestException {
+        Tasks.Stoppable stoppable = log -> perform(new Running(type, subject), user, work, log);
+        Tasks.Work plain = stoppable::run;
         try {
-            return tasks.run(type, subject, user, log -> perform(new Running(type, subject), user, work, log));
+            return tasks.run(type, subject, user, STOPPABLE.matcher(type).matches() ? stoppable : plain);
         } catch (IOException e) {
             throw new GuestException(Kind.FAILED, "cannot start the task " + type + ": " + e, e);
         }

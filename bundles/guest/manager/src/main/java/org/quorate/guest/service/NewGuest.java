@@ -10,6 +10,7 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.storage.Volume;
+import org.quorate.tasks.Cancellation;
 
 /** Claims an ID for a guest that is created, cloned or restored, and builds the guest in a task. Nothing remains if that fails. */
 final class NewGuest {
@@ -132,6 +133,7 @@ final class NewGuest {
         var written = new ArrayList<String>();
         try {
             var blueprint = builder.build(log);
+            Cancellation.commit(guest + " is complete");
             var locked = host.files().committed(guest);
             if (blueprint.layout().isPresent()) {
                 host.runtime(guest.type())

@@ -9,6 +9,7 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.ha.HaRefusedException;
+import org.quorate.tasks.Cancellation;
 
 /** Performs an operator's requests to change the power state of one guest. */
 record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, BootRecord boot) {
@@ -33,12 +34,13 @@ record PowerRequests(GuestHost host, Memberships memberships, GuestTasks tasks, 
         var grace = graceful ? timeout : Duration.ZERO;
         Operation operation = switch (action) {
             case "start" -> (reserved, log) -> start(reserved, guest, skipLock, log);
-            case "stop", "shutdown" -> (reserved, log) -> reserved.shutdown(grace, force, log);
+            case "stop", "shutdown" -> (reserved, log) -> reserved.shutdownInTask(grace, force, log);
             case "reboot" ->
                 (reserved, log) -> {
                     requireRunning(reserved, guest);
                     reserved.requireStartable(host.files().committed(guest), skipLock);
-                    reserved.shutdown(grace, force, log);
+                    reserved.shutdownInTask(grace, force, log);
+                    Cancellation.commit("it is starting " + guest + " again");
                     reserved.start(skipLock, log);
                 };
             case "reset", "suspend", "resume" -> (reserved, _) -> signal(reserved, guest, action);

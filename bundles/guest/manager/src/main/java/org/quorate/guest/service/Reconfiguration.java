@@ -20,6 +20,7 @@ import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.Spelling;
 import org.quorate.pve.formats.Values;
+import org.quorate.tasks.Cancellation;
 
 /** Performs one request to change a configuration. */
 final class Reconfiguration {
@@ -129,6 +130,7 @@ final class Reconfiguration {
             GuestFile written;
             try {
                 volumes.allocate(values, next, log);
+                Cancellation.commit("it is writing the configuration");
                 apply(edit, media, file, running, changes::add);
                 written = edit.write(changes::add);
             } catch (GuestException | InterruptedException | RuntimeException e) {

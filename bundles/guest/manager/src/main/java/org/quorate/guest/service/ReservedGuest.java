@@ -20,6 +20,7 @@ import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
+import org.quorate.tasks.Cancellation;
 
 /** Starts and stops a guest while holding its reservation. */
 final class ReservedGuest implements GuestHandle {
@@ -227,6 +228,17 @@ final class ReservedGuest implements GuestHandle {
     @Override
     public void shutdown(Duration timeout, boolean force, Consumer<String> log)
             throws GuestException, InterruptedException {
+        shutdown(timeout, force, false, log);
+    }
+
+    /** Shuts down as the purpose of a task. Stopping that task ends the wait for the guest, and does not power it off. */
+    void shutdownInTask(Duration timeout, boolean force, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        shutdown(timeout, force, true, log);
+    }
+
+    private void shutdown(Duration timeout, boolean force, boolean stoppable, Consumer<String> log)
+            throws GuestException, InterruptedException {
         requireOpen();
         var runtime = host.runtime(guest.type());
         var activity = runtime.activity(guest.id());
@@ -240,7 +252,13 @@ final class ReservedGuest implements GuestHandle {
             throw new GuestException(Kind.CONFLICT, guest + " is paused and cannot shut down; resume or stop it");
         }
         runHook("pre-stop", log);
-        boolean orderly = !paused && !(force && timeout.isZero()) && requestShutdown(runtime, timeout, force, log);
+        boolean orderly;
+        try (var _ = stoppable ? Cancellation.interruptible() : null) {
+            orderly = !paused && !(force && timeout.isZero()) && requestShutdown(runtime, timeout, force, log);
+        }
+        if (stoppable && !orderly) {
+            Cancellation.commit("it is powering " + guest + " off");
+        }
         cleanUp(log);
         host.record(guest, "stopped", Severity.INFO, guest + (orderly ? " was shut down" : " was stopped"));
         runHook("post-stop", log);

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
+import org.quorate.tasks.Cancellation;
 
 /** A reserved guest whose disks do not change, so that they can be copied or renamed. */
 record StoppedGuest(GuestHost host, ReservedGuest reserved, GuestFile file) implements AutoCloseable {
@@ -31,7 +32,9 @@ record StoppedGuest(GuestHost host, ReservedGuest reserved, GuestFile file) impl
             throws GuestException, InterruptedException {
         if (!host.reservations().tryAcquire(guest, operation, Duration.ofSeconds(1))) {
             log.accept("waiting for another operation on " + guest);
-            host.reservations().acquire(guest, operation, QUEUE_TIMEOUT);
+            try (var _ = Cancellation.interruptible()) {
+                host.reservations().acquire(guest, operation, QUEUE_TIMEOUT);
+            }
         }
         var reserved = new ReservedGuest(host, guest);
         try {

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestException;
+import org.quorate.tasks.Cancellation;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.Author;
 
@@ -109,6 +110,16 @@ final class Workers {
         for (var thread : threads.values()) {
             thread.join();
         }
+    }
+
+    /** Waits for the jobs after the task was stopped. */
+    void awaitRest() throws InterruptedException {
+        try {
+            Cancellation.check();
+        } catch (InterruptedException _) {
+            log.accept("skipping the remaining guests"); // From here on, the stop does not interrupt this thread.
+        }
+        awaitAll();
     }
 
     void interrupt() {

@@ -23,6 +23,7 @@ import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.spi.guest.LiveMigration;
 import org.quorate.storage.StorageException;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tree.TreeException;
 
 /** Drives one migration on the node that has the guest. */
@@ -94,6 +95,9 @@ final class Source {
             log.accept(
                     String.format(Locale.ROOT, "migration finished in %.1f s", (System.nanoTime() - startNanos) / 1e9));
         } catch (InterruptedException e) {
+            if (Cancellation.isRequested()) {
+                throw fail(e);
+            }
             resumeIfAllowed();
             throw e;
         } catch (GuestException
@@ -130,6 +134,7 @@ final class Source {
                 && services.guests()
                         .activity(request.type().id(), request.guest())
                         .isPresent();
+        Cancellation.check();
         if (stops || plan.run() && !plan.live()) {
             log.accept("shutting down " + request.label());
             handle.shutdown(request.timeout(), true, log);
@@ -185,7 +190,8 @@ final class Source {
 
     private void copy(String id) throws StorageException, IOException, InterruptedException {
         var volume = services.volumes().activate(id);
-        try (var channel = open("copy", id)) {
+        try (var channel = open("copy", id);
+                var _ = Cancellation.interruptible()) {
             var progress = new Progress(id, request.bytesPerSecond(), log);
             if (volume.format().equals("subvol")) {
                 DirectoryCopy.send(volume, channel, progress);
@@ -214,11 +220,16 @@ final class Source {
             for (var disk : disks) {
                 sockets.put(disk, tunnel(disk));
             }
-            outgoing.mirror(sockets);
+            try (var _ = Cancellation.interruptible()) {
+                outgoing.mirror(sockets);
+            }
             var memory = tunnel(LiveMigration.MEMORY);
             prepare(channel, changes);
             // The guest is paused from the end of the transfer until the target has the commit. Add nothing here.
-            var paused = outgoing.transfer(memory);
+            Optional<Instant> paused;
+            try (var _ = Cancellation.interruptible()) {
+                paused = outgoing.transfer(memory);
+            }
             channel.expect("loaded", LOAD_TIMEOUT, log);
             var loaded = Instant.now();
             commit(channel);
@@ -267,6 +278,7 @@ final class Source {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        Cancellation.commit("it is handing " + request.label() + " over to node " + request.target());
         rename = Rename.UNKNOWN;
         try {
             handle.move(services.self(), request.target());

@@ -29,7 +29,8 @@ record Submissions(Services services, Migrator migrator, Tasks tasks, Supplier<O
         }
         new Plan(services, request); // Refuses a locked or running guest before there is a task.
         var taskType = request.type() == GuestType.QEMU ? "qmigrate" : "vzmigrate";
-        return start(taskType, caller, request, log -> migrator.migrate(request, log));
+        Tasks.Stoppable work = log -> migrator.migrate(request, log);
+        return start(taskType, caller, request, work);
     }
 
     /** Reads the file, so that a guest stays managed while this node's HA bundle is stopped. */

@@ -4,16 +4,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.quorate.access.Caller;
+import org.quorate.access.RootCaller;
 import org.quorate.guest.GuestException;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.operation.OperationException;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.Upid;
 import org.quorate.threads.Supervised;
 
@@ -32,11 +35,13 @@ record BulkMigration(
             throws GuestException, InterruptedException, ExecutionException {
         var waiting = new ConcurrentLinkedQueue<>(guests);
         var failed = new ConcurrentSkipListSet<String>();
+        // Completed with the user who stops this task.
+        var stop = new CompletableFuture<String>();
         Callable<Boolean> worker = () -> {
             for (var guest = waiting.poll(); guest != null; guest = waiting.poll()) {
                 var label = label(guest);
                 try {
-                    migrate(guest, line -> log.accept(label + ": " + line));
+                    migrate(guest, stop, line -> log.accept(label + ": " + line));
                 } catch (GuestException | OperationException e) {
                     log.accept(label + ": " + e.getMessage());
                     failed.add(label);
@@ -48,8 +53,28 @@ record BulkMigration(
         try (var threads = Supervised.executor(
                 Thread.ofPlatform().daemon().name("quorate-migrateall").factory())) {
             threads.setCorePoolSize(workers);
-            for (var result : threads.invokeAll(Collections.nCopies(workers, worker))) {
-                result.get();
+            var results = Collections.nCopies(workers, worker).stream()
+                    .map(threads::submit)
+                    .toList();
+            try (var _ = Cancellation.interruptible()) {
+                for (var result : results) {
+                    result.get();
+                }
+            } catch (InterruptedException e) {
+                waiting.clear();
+                Cancellation.currentRequester()
+                        .ifPresentOrElse(
+                                user -> {
+                                    log.accept("skipping the remaining guests; a move that HA has begun is completed");
+                                    stop.complete(user);
+                                },
+                                threads::shutdownNow);
+                if (stop.isDone()) {
+                    for (var result : results) {
+                        result.get();
+                    }
+                }
+                throw e;
             }
         }
         for (var guest : guests) {
@@ -65,13 +90,14 @@ record BulkMigration(
         }
     }
 
-    private void migrate(Guest guest, Consumer<String> log) throws GuestException, InterruptedException {
+    private void migrate(Guest guest, CompletableFuture<String> stop, Consumer<String> log)
+            throws GuestException, InterruptedException {
         var service = GuestType.of(guest.type()).haId(guest.id());
         // HA moves the guests of a positive affinity together, so an earlier request may have taken this one along.
         if (guest.haState().filter(state -> !state.equals("ignored")).isPresent() && ha.isMoving(service)) {
             ha.await(service, () -> isOnSource(guest));
         } else if (isOnSource(guest)) {
-            submit(guest, service, log);
+            submit(guest, service, stop, log);
         }
         log.accept(inventory
                 .guest(guest.id())
@@ -79,11 +105,16 @@ record BulkMigration(
                 .orElse("no longer exists"));
     }
 
-    private void submit(Guest guest, String service, Consumer<String> log) throws GuestException, InterruptedException {
+    private void submit(Guest guest, String service, CompletableFuture<String> stop, Consumer<String> log)
+            throws GuestException, InterruptedException {
         var mode = isVm(guest)
                 ? Map.of("online", "1", "with-local-disks", withLocalDisks ? "1" : "0")
                 : Map.of("restart", "1");
         var upid = services.migrations().submit(caller, guest.type(), guest.id(), target, mode);
+        var _ = stop.thenAccept(user -> Upid.parse(upid)
+                .flatMap(parsed -> services.tasks().find(parsed, new RootCaller()))
+                .flatMap(task -> services.tasks().stop(task, user))
+                .ifPresent(log));
         boolean byHa =
                 Upid.parse(upid).filter(task -> task.type().equals("hamigrate")).isPresent();
         try {

@@ -27,6 +27,7 @@ import org.quorate.spi.operation.Route;
 import org.quorate.spi.operation.UsageExitCode;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.tasks.Tasks;
 import org.quorate.tree.ClusterTree;
 
 /** Checks a request to move the guests off this node, and starts its task. */
@@ -89,7 +90,8 @@ public final class BulkMigrationOperations implements OperationProvider {
         checkTarget(target);
         int count = count(workers);
         var migration = new BulkMigration(services, inventory, ha, caller, self, target, withLocalDisks);
-        return services.tasks().run("migrateall", "", caller.getName(), log -> migration.run(guests, count, log));
+        Tasks.Stoppable work = log -> migration.run(guests, count, log);
+        return services.tasks().run("migrateall", "", caller.getName(), work);
     }
 
     private List<Guest> select(Caller caller, List<String> ids) {

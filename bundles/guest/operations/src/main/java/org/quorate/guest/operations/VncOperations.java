@@ -25,6 +25,8 @@ import org.quorate.spi.operation.Vmid;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
 import org.quorate.support.Upgradable;
+import org.quorate.tasks.Cancellation;
+import org.quorate.tasks.Tasks;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -80,10 +82,11 @@ public final class VncOperations implements OperationProvider {
         var authority = new String(tree.content("pve-root-ca.pem"), UTF_8);
         var session = sessions.open(caller, id);
         try {
-            var upid = services.tasks().run("vncproxy", Long.toString(id), caller.getName(), _ -> {
-                try {
+            var upid = services.tasks().run("vncproxy", Long.toString(id), caller.getName(), (Tasks.Stoppable) _ -> {
+                try (var _ = Cancellation.interruptible()) {
                     session.serve(display, VncSession.TICKET_LIFETIME, user -> isAdmitted(user, id));
                 } finally {
+                    session.end("the task has ended");
                     sessions.remove(session);
                 }
             });

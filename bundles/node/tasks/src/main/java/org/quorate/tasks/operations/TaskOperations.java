@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.spi.JsonProvider;
 import java.io.IOException;
 import java.io.StringReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
+import org.quorate.access.RootCaller;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
@@ -32,9 +34,11 @@ import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
 
-/** Shows tasks. Without {@code Sys.Audit}, callers see only their own. */
+/** Shows and stops tasks. Without {@code Sys.Audit}, callers see only their own. */
 @Component
 public final class TaskOperations implements OperationProvider {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
     private final JsonProvider json = JsonProvider.provider();
     private final Tasks tasks;
     private final String self;
@@ -134,9 +138,46 @@ public final class TaskOperations implements OperationProvider {
         }
     }
 
+    @Operation(
+            "Stop a task of this node, which undoes its incomplete changes.\nThe task of another user needs Sys.Modify on the node. The command waits until the task has ended.")
+    @Route(value = "DELETE /nodes/{node}/tasks/{upid}", view = "nothing")
+    @Command(value = "task stop {upid}", view = "awaitEnd")
+    @Allowed(Allowed.USERS)
+    public Task stop(OperationContext context, @Field("task ID (UPID)") TaskId upid) {
+        var caller = context.caller();
+        var owner = Upid.parse(upid.text).map(Upid::user).orElse("");
+        boolean own = owner.equals(caller.getName()) || owner.startsWith(caller.getName() + "!");
+        if (!own && !caller.may("Sys.Modify", "/nodes/" + self)) {
+            throw OperationException.forbidden("Sys.Modify on /nodes/" + self);
+        }
+        var task = find(context, upid, new RootCaller());
+        var refusal = tasks.stop(task, caller.getName());
+        if (refusal.isPresent()) {
+            throw OperationException.conflict(refusal.get() + "; wait for it to end");
+        }
+        return task;
+    }
+
+    static void nothing(Task result) {}
+
+    ProgramResult awaitEnd(Task result) throws InterruptedException {
+        var task = result;
+        while (task.end().isEmpty()) {
+            Thread.sleep(POLL_INTERVAL);
+            task = tasks.find(result.upid(), new RootCaller())
+                    .orElseThrow(() -> OperationException.notFound("task '" + result.upid() + "'"));
+        }
+        var prefix = result.end().isPresent() ? "The task had already ended: " : "The task has ended: ";
+        return ProgramResult.of(ProgramResult.OK, prefix + Table.printable(task.exitStatus()) + "\n", Row.of(task));
+    }
+
     private Task find(OperationContext context, TaskId id) {
+        return find(context, id, context.caller());
+    }
+
+    private Task find(OperationContext context, TaskId id, Caller viewer) {
         var upid = Upid.parse(id.text);
-        return upid.flatMap(parsed -> tasks.find(parsed, context.caller())).orElseThrow(() -> {
+        return upid.flatMap(parsed -> tasks.find(parsed, viewer)).orElseThrow(() -> {
             if (!context.isCommand()) {
                 return OperationException.notFound("task '" + id.text + "'");
             }

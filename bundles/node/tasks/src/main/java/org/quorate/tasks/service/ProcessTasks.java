@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -19,6 +21,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.NodeProcess;
 import org.quorate.status.ClusterStatus;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.PublishedTask;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
@@ -36,6 +39,7 @@ public final class ProcessTasks implements Tasks {
     private final NodeIdentity identity;
     private final NodeProcess programs;
     private final ClusterStatus status;
+    private final Map<Upid, Cancellation> stoppable = new ConcurrentHashMap<>();
 
     /** Publishes the existing tasks and watches those that still run. */
     @Activate
@@ -80,13 +84,39 @@ public final class ProcessTasks implements Tasks {
     public String run(String type, String subject, String user, Work work) throws IOException {
         deleteOldLogs();
         var task = ThreadTask.create(Files.createDirectories(directory), identity.name(), type, subject, user);
+        var cancellation = new Cancellation();
+        if (work instanceof Stoppable) {
+            stoppable.put(task.upid(), cancellation);
+        }
         publish();
         // A task can block in a file system. On a virtual thread, it would take one of the few carriers with it.
         Thread.ofPlatform().daemon().name("quorate-task").start(Supervised.logged(() -> {
-            task.perform(work);
+            try {
+                task.perform(work, cancellation);
+            } finally {
+                stoppable.remove(task.upid());
+            }
             publish();
         }));
         return task.upid().toString();
+    }
+
+    @Override
+    public Optional<String> stop(Task task, String user) {
+        var cancellation = stoppable.get(task.upid());
+        if (read(task.upid()).filter(now -> now.end().isEmpty()).isEmpty()) {
+            return Optional.empty();
+        }
+        if (cancellation == null) {
+            return Optional.of(
+                    "this " + task.upid().type() + " task cannot be stopped, because it cannot undo its changes");
+        }
+        var refusal = cancellation.request(user);
+        if (refusal.isEmpty()) {
+            Thread.ofPlatform().daemon().name("quorate-task-stop").start(Supervised.logged(cancellation::interrupt));
+        }
+        return refusal.map(
+                reason -> "this " + task.upid().type() + " task can no longer be stopped, because " + reason);
     }
 
     /** Goes by the exit time, because a task such as {@code migrateall} outlasts any number of later ones. */

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Optional;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
 
@@ -32,20 +34,37 @@ record ThreadTask(Upid upid, Path file) {
 
     /** Performs the work and logs its result. */
     void perform(Tasks.Work work) {
+        perform(work, new Cancellation());
+    }
+
+    /** Performs work that may be stopped. */
+    void perform(Tasks.Work work, Cancellation cancellation) {
         var result = "ERROR: internal error; see the log of this node";
         try {
-            work.run(line -> append(line.replaceAll("(?m)^TASK ", " TASK ")));
+            cancellation.run(work, this::log);
+            cancellation.requester().ifPresent(user -> log("the stop request of " + user + " came too late"));
             result = "OK";
         } catch (InterruptedException _) {
-            result = "ERROR: interrupted, because the node is stopping";
+            result = stopped(cancellation).orElse("ERROR: interrupted, because the node is stopping");
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "task " + upid + " failed", e);
         } catch (Exception e) {
-            result = "ERROR: " + String.valueOf(e.getMessage()).replaceAll("\\R", "; ");
+            var message = String.valueOf(e.getMessage()).replaceAll("\\R", "; ");
+            var stopped = stopped(cancellation);
+            stopped.ifPresent(_ -> log(message));
+            result = stopped.orElse("ERROR: " + message);
         } finally {
             Thread.interrupted(); // an interrupted thread cannot write the file
             append("TASK " + result);
         }
+    }
+
+    private static Optional<String> stopped(Cancellation cancellation) {
+        return cancellation.requester().map(user -> "ERROR: stopped by " + user);
+    }
+
+    private void log(String line) {
+        append(line.replaceAll("(?m)^TASK ", " TASK "));
     }
 
     /** A log that cannot be written must not abort the work. */

@@ -19,6 +19,7 @@ import org.quorate.storage.StorageException;
 import org.quorate.support.ProgramCall;
 import org.quorate.support.ProgramTimeoutException;
 import org.quorate.support.Programs;
+import org.quorate.tasks.Cancellation;
 
 /** Finds and runs the programs that drivers need, without a shell. */
 public final class StorageTools {
@@ -107,7 +108,7 @@ public final class StorageTools {
     /** Runs a program without a timeout, and passes on its output as it arrives. After an interrupt, the program has exited. */
     void follow(Program program, List<String> arguments, Consumer<String> output)
             throws StorageException, InterruptedException {
-        try {
+        try (var _ = Cancellation.interruptible()) {
             var process = prepare(program, arguments).startDependent();
             try {
                 var errors = new StringBuilder();

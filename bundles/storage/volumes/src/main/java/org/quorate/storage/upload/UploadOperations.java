@@ -30,6 +30,7 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volumes;
 import org.quorate.support.DurableFiles;
+import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.Tasks;
 
 /** Stores uploads. A file becomes a volume only when it is complete, checked and durable. */
@@ -95,7 +96,7 @@ public final class UploadOperations implements OperationProvider {
     }
 
     /** The task. The request waits while it reads the body. */
-    private final class Upload implements Tasks.Work {
+    private final class Upload implements Tasks.Stoppable {
         private final CompletableFuture<Boolean> received = new CompletableFuture<>();
         private final Caller caller;
         private final VolumeId volume;
@@ -116,28 +117,38 @@ public final class UploadOperations implements OperationProvider {
             try {
                 store(log);
             } catch (OperationException e) {
-                received.completeExceptionally(e);
+                fail(e);
                 throw new StorageException(String.valueOf(e.getMessage()), e);
             } catch (IOException e) {
                 var failure = new StorageException(
                         "cannot write " + volume + ": " + e.getMessage()
                                 + "; check the storage's free space and permissions",
                         e);
-                received.completeExceptionally(failure);
+                fail(failure);
                 throw failure;
             } finally {
-                received.completeExceptionally(new StorageException("the upload has failed; see the log of this node"));
+                fail(new StorageException("the upload has failed; see the log of this node"));
             }
+        }
+
+        /** Ends the request, unless the body is complete. */
+        private void fail(Exception cause) {
+            received.completeExceptionally(Cancellation.currentRequester()
+                    .<Exception>map(user -> new StorageException("the upload was stopped by " + user, cause))
+                    .orElse(cause));
         }
 
         private void store(Consumer<String> log) throws IOException, StorageException, InterruptedException {
             log.accept("receiving " + volume);
             var draft = drafts.begin(target);
             try {
-                transfer.writeTo(draft, log);
-                received.complete(true);
-                inspect(draft);
-                DurableFiles.sync(draft);
+                try (var _ = Cancellation.interruptible()) {
+                    transfer.writeTo(draft, log);
+                    received.complete(true);
+                    inspect(draft);
+                    DurableFiles.sync(draft);
+                }
+                Cancellation.commit("the file is complete");
                 if (checkReplacement()) {
                     log.accept("replacing the existing file");
                     DurableFiles.move(draft, target);
