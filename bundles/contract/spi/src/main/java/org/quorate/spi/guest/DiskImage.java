@@ -13,6 +13,15 @@ public interface DiskImage extends Closeable {
     /** Reads a range of at most 4 MiB. */
     byte[] read(long offset, int length) throws IOException;
 
+    /**
+     * Skips a hole without reading it. The default knows no holes.
+     *
+     * @return the first offset from {@code offset} on that may hold data, or the size if only zeros follow
+     */
+    default long nextData(long offset) throws IOException {
+        return offset;
+    }
+
     /** Writes at most 4 MiB. Data that consists of zeros may become a hole. */
     void write(long offset, byte[] data) throws IOException;
 

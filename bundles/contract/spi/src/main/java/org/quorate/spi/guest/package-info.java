@@ -1,6 +1,6 @@
 /** Defines the plugins that run virtual machines and containers. See {@link org.quorate.spi.guest.GuestRuntime}. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.spi.guest;
 

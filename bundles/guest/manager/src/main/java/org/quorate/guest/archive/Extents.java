@@ -15,11 +15,11 @@ public final class Extents {
 
     private Extents() {}
 
-    /** Encodes a whole disk. */
+    /** Encodes a whole disk, without reading the holes that it reports. */
     public static void encode(DiskImage disk, OutputStream stream, Transfer transfer)
             throws IOException, InterruptedException {
         var out = new DataOutputStream(stream);
-        for (long offset = 0; offset < disk.size(); offset += MAX_BYTES) {
+        for (long offset = nextBlock(disk, 0); offset < disk.size(); offset = nextBlock(disk, offset + MAX_BYTES)) {
             var data = disk.read(offset, (int) Math.min(MAX_BYTES, disk.size() - offset));
             for (int start = skip(data, 0, true); start < data.length; ) {
                 int end = skip(data, start, false);
@@ -33,6 +33,12 @@ public final class Extents {
         }
         out.writeLong(disk.size());
         out.writeInt(0);
+    }
+
+    /** Returns the start of the first block that may hold data, or the size of the disk. */
+    private static long nextBlock(DiskImage disk, long offset) throws IOException {
+        long data = offset < disk.size() ? disk.nextData(offset) : offset;
+        return data < disk.size() ? data - data % ZEROS.length : disk.size();
     }
 
     /** Returns the end of a run of blocks that are all zero, or all not zero. */

@@ -22,6 +22,10 @@ public final class Transfer {
         this.log = log;
     }
 
+    void log(String line) {
+        log.accept(line);
+    }
+
     void count(int length) throws InterruptedException {
         bytes += length;
         if (bytesPerSecond > 0) {

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +16,7 @@ import org.quorate.spi.guest.DiskImage;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.storage.Volume;
 import org.quorate.support.Programs;
+import org.quorate.support.SpaceReserve;
 import org.quorate.tasks.Cancellation;
 
 /**
@@ -52,13 +51,16 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
 
     private void write(Volume volume, OutputStream out, Transfer transfer) throws IOException, InterruptedException {
         if (isDirectory(volume)) {
-            tar(
+            var warnings = tar(
                     volume,
                     tar -> transfer.copy(tar.getInputStream(), out),
                     "--create",
                     "--sparse",
                     "--one-file-system",
                     ".");
+            if (!warnings.isEmpty()) {
+                transfer.log(warnings);
+            }
             return;
         }
         try (var disk = open(volume, false)) {
@@ -66,10 +68,10 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
         }
     }
 
-    /** Fills a new volume durably. */
+    /** Fills a new volume durably. Fails before a file system loses its {@link SpaceReserve}. */
     public void load(InputStream in, Volume volume, Transfer transfer) throws IOException, InterruptedException {
         try (var _ = Cancellation.interruptible()) {
-            fill(in, volume, transfer);
+            fill(Files.exists(volume.path()) ? ReserveStreams.into(volume.path(), in) : in, volume, transfer);
         }
     }
 
@@ -85,7 +87,18 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
                 transfer.copy(in, out);
             }
         };
-        tar(volume, feed, "--extract", "--ignore-zeros", "--same-owner", "--same-permissions");
+        var warnings = tar(
+                volume,
+                feed,
+                "--extract",
+                "--ignore-zeros",
+                "--same-owner",
+                "--same-permissions",
+                "--warning=no-timestamp");
+        if (!warnings.isEmpty()) { // tar only warns about an extended attribute or an ACL that it cannot set.
+            throw new IOException(volume.id() + " cannot hold everything in the archive (" + warnings
+                    + "); restore to another storage, whose file system has extended attributes and ACLs");
+        }
         var sync = Programs.command("sync", "--file-system", ".")
                 .directory(volume.path())
                 .run(SYNC_TIMEOUT);
@@ -96,8 +109,7 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
 
     private DiskImage open(Volume volume, boolean writable) throws IOException, InterruptedException {
         if (volume.format().equals("raw") && Files.exists(volume.path())) {
-            var mode = writable ? StandardOpenOption.WRITE : StandardOpenOption.READ;
-            return new RawImage(FileChannel.open(volume.path(), mode), volume.bytes());
+            return new RawImage(volume.path(), volume.bytes(), writable);
         }
         return images.get()
                 .orElseThrow(() ->
@@ -105,7 +117,8 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
                 .open(volume, writable);
     }
 
-    private static void tar(Volume volume, Pipe pipe, String... arguments) throws IOException, InterruptedException {
+    /** Returns the beginning of tar's warnings. */
+    private static String tar(Volume volume, Pipe pipe, String... arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(
                 List.of("tar", "--file=-", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*"));
         command.addAll(List.of(arguments));
@@ -119,11 +132,14 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
                     .start();
             try {
                 pipe.run(tar);
-                if (tar.waitFor() != 0) {
-                    try (var text = Files.newInputStream(errors)) {
-                        throw new IOException(
-                                new String(text.readNBytes(1000), UTF_8).strip().replace("\n", "; "));
+                int status = tar.waitFor();
+                try (var text = Files.newInputStream(errors)) {
+                    var messages =
+                            new String(text.readNBytes(1000), UTF_8).strip().replace("\n", "; ");
+                    if (status != 0) {
+                        throw new IOException(messages);
                     }
+                    return messages;
                 }
             } finally {
                 // The caller may delete the directory next.

@@ -7,13 +7,16 @@ import static org.quorate.guest.service.TestNode.ROOT;
 import static org.quorate.guest.service.TestNode.parameters;
 import static org.quorate.guest.service.TestNode.user;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.guest.GuestException;
@@ -136,5 +139,41 @@ class GuestBackupTest {
         node.power(101, "start");
         assertThatThrownBy(() -> node.manager.backUp(ROOT, parameters("vmid=101")))
                 .hasMessageContaining("needs a stopped guest");
+    }
+
+    @Test
+    void aGuestThatFailsItsCheckDoesNotPreventTheOthers() throws Exception {
+        node.vm(100, "lock: migrate");
+        node.vm(101, "name: b");
+        node.vm(102, "memory: plenty");
+        assertThat(node.await(node.manager.backUp(ROOT, parameters("all=1")))).contains("VM 100 is locked", "VM 102: ");
+        assertThat(node.volumes.directory("local", "backup").toFile().list())
+                .singleElement()
+                .asString()
+                .startsWith("vzdump-qemu-101-");
+        assertThatThrownBy(() -> node.manager.backUp(ROOT, parameters("vmid=100")))
+                .hasMessageContaining("is locked");
+    }
+
+    @Test
+    void theHolesOfADiskAreNotRead() throws Exception {
+        node.vm(100, "scsi0: " + DISK);
+        long size = 4L << 40;
+        try (var file =
+                new RandomAccessFile(node.volumes.write(DISK, new byte[0]).toFile(), "rw")) {
+            file.setLength(size);
+            file.seek(size / 2 + 70_000);
+            file.write(7);
+        }
+        node.volumes.resize(DISK, size, false);
+        assertThat(node.await(node.manager.backUp(ROOT, parameters("vmid=100"))))
+                .isEqualTo("OK");
+        try (var zip = new ZipFile(
+                        node.volumes.directory("local", "backup").toFile().listFiles()[0]);
+                var extents = new DataInputStream(zip.getInputStream(zip.getEntry("scsi0.extents")))) {
+            assertThat(extents.readLong()).isEqualTo(size / 2 + 65_536);
+            assertThat(extents.readNBytes(extents.readInt())[70_000 - 65_536]).isEqualTo((byte) 7);
+            assertThat(extents.readLong()).isEqualTo(size);
+        }
     }
 }

@@ -136,6 +136,17 @@ class LiveSnapshotTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raw", "qcow2"})
+    void anImageReportsItsHoles(String format) throws Exception {
+        long size = 1L << 40;
+        try (var image = images.open(BusyGuest.empty(directory.resolve("disk"), format, size), true)) {
+            image.write(size / 2, new byte[] {7});
+            assertThat(image.nextData(1 << 20)).isEqualTo(size / 2);
+            assertThat(image.nextData(size / 2 + (1 << 20))).isEqualTo(size);
+        }
+    }
+
     private Volume start(String key) throws Exception {
         var disk = BusyGuest.DISK.disk(directory.resolve("disk"), BYTES);
         var bytes = Files.readAllBytes(disk.path());

@@ -38,6 +38,8 @@ final class NbdClient implements DiskImage {
     private static final int FLUSH = 3;
     private static final int WRITE_ZEROES = 6;
     private static final int BLOCK_STATUS = 7;
+    private static final int FLAG_ONE_EXTENT = 1 << 19;
+    private static final int STATE_ZERO = 2;
     private static final int CHUNK_DATA = 1;
     private static final int CHUNK_STATUS = 5;
     private static final int CHUNK_ERROR = 0x8000;
@@ -45,6 +47,8 @@ final class NbdClient implements DiskImage {
 
     /** The reply has eight bytes for each extent. */
     private static final int MAX_STATUS_BYTES = HeldSockets.MAX_REPLY_BYTES / 8 * DiskSnapshot.BLOCK_BYTES;
+
+    private static final int MAX_HOLE_BYTES = 1 << 30;
 
     private record Chunk(int type, ByteBuffer payload) {}
 
@@ -55,6 +59,7 @@ final class NbdClient implements DiskImage {
     private final DataOutputStream out;
     private long size;
     private boolean hasBitmap;
+    private boolean hasHoles;
 
     /** Takes over a connected channel, and a server to close after it. {@code name} identifies the disk in messages. */
     NbdClient(String name, SocketChannel channel, Closeable server) {
@@ -65,7 +70,7 @@ final class NbdClient implements DiskImage {
         out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
     }
 
-    /** Selects an export, and the bitmap for {@link #dirtyBlocks}. */
+    /** Selects an export, and the bitmap for {@link #dirtyBlocks}. Only an export without a bitmap reports its holes. */
     void negotiate(String export, Optional<String> bitmap) throws IOException {
         in.skipNBytes(Long.BYTES);
         if (in.readLong() != OPTION_MAGIC || (in.readShort() & FIXED_NEWSTYLE) == 0) {
@@ -73,10 +78,12 @@ final class NbdClient implements DiskImage {
         }
         out.writeInt(FIXED_NEWSTYLE);
         option(OPTION_STRUCTURED_REPLY, ByteBuffer.allocate(0));
-        if (bitmap.isPresent()) {
-            var request = text(ByteBuffer.allocate(1024), export).putInt(1);
-            option(OPTION_SET_META_CONTEXT, text(request, "qemu:dirty-bitmap:" + bitmap.get()));
-        }
+        var context = bitmap.map(name -> "qemu:dirty-bitmap:" + name).orElse("base:allocation");
+        boolean granted = option(
+                OPTION_SET_META_CONTEXT,
+                text(text(ByteBuffer.allocate(1024), export).putInt(1), context));
+        hasBitmap = granted && bitmap.isPresent();
+        hasHoles = granted && bitmap.isEmpty();
         option(OPTION_GO, text(ByteBuffer.allocate(1024), export).putShort((short) 0));
     }
 
@@ -85,12 +92,14 @@ final class NbdClient implements DiskImage {
         return buffer.putInt(bytes.length).put(bytes);
     }
 
-    private void option(int option, ByteBuffer data) throws IOException {
+    /** Returns whether the server has selected a metadata context. */
+    private boolean option(int option, ByteBuffer data) throws IOException {
         out.writeLong(OPTION_MAGIC);
         out.writeInt(option);
         out.writeInt(data.position());
         out.write(data.array(), 0, data.position());
         out.flush();
+        boolean selected = false;
         int type;
         do {
             in.skipNBytes(Long.BYTES + Integer.BYTES);
@@ -102,8 +111,9 @@ final class NbdClient implements DiskImage {
             if (type == REPLY_INFO && payload.getShort() == 0) {
                 size = payload.getLong();
             }
-            hasBitmap |= type == REPLY_META_CONTEXT;
+            selected |= type == REPLY_META_CONTEXT;
         } while (type != REPLY_ACK);
+        return selected;
     }
 
     @Override
@@ -149,13 +159,7 @@ final class NbdClient implements DiskImage {
         }
         var blocks = new BitSet();
         for (long offset = 0; offset < size; ) {
-            var extents =
-                    request(BLOCK_STATUS, offset, (int) Math.min(MAX_STATUS_BYTES, size - offset), new byte[0]).stream()
-                            .filter(chunk -> chunk.type() == CHUNK_STATUS)
-                            .findFirst()
-                            .orElseThrow(() -> new IOException(name + ": QEMU did not return the dirty bitmap"))
-                            .payload()
-                            .position(Integer.BYTES);
+            var extents = extents(0, offset, MAX_STATUS_BYTES);
             while (extents.hasRemaining()) {
                 long end = Math.min(size, offset + Integer.toUnsignedLong(extents.getInt()));
                 if ((extents.getInt() & 1) != 0) {
@@ -165,6 +169,30 @@ final class NbdClient implements DiskImage {
             }
         }
         return Optional.of(blocks);
+    }
+
+    @Override
+    public long nextData(long offset) throws IOException {
+        long position = offset;
+        while (hasHoles && position < size) {
+            var extent = extents(FLAG_ONE_EXTENT, position, MAX_HOLE_BYTES);
+            long length = Integer.toUnsignedLong(extent.getInt());
+            if ((extent.getInt() & STATE_ZERO) == 0 || length == 0) {
+                break;
+            }
+            position += length;
+        }
+        return Math.min(position, size);
+    }
+
+    /** Returns pairs of a 32-bit length and a 32-bit state. */
+    private ByteBuffer extents(int flags, long offset, int maxBytes) throws IOException {
+        return request(flags | BLOCK_STATUS, offset, (int) Math.min(maxBytes, size - offset), new byte[0]).stream()
+                .filter(chunk -> chunk.type() == CHUNK_STATUS)
+                .findFirst()
+                .orElseThrow(() -> new IOException(name + ": QEMU did not return the state of the blocks"))
+                .payload()
+                .position(Integer.BYTES);
     }
 
     private List<Chunk> request(int command, long offset, int length, byte[] data) throws IOException {

@@ -1,0 +1,22 @@
+package org.quorate.guest.service;
+
+import java.nio.file.Path;
+
+/** The outcome of one guest's backup. */
+sealed interface BackupResult {
+    GuestId guest();
+
+    /**
+     * A complete and durable archive.
+     *
+     * @param name its volume ID, or its path if it is on no storage
+     */
+    record Saved(GuestId guest, Path file, String name) implements BackupResult {}
+
+    /**
+     * A backup that has left no archive.
+     *
+     * @param reason names the guest
+     */
+    record Failed(GuestId guest, String reason) implements BackupResult {}
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.quorate.guest.archive;
+
+import org.jspecify.annotations.NullMarked;
