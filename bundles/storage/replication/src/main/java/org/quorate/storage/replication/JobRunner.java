@@ -12,18 +12,26 @@ import org.quorate.guest.GuestException;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.storage.StorageException;
+import org.quorate.threads.JobScheduler;
 import org.quorate.tree.TreeException;
 
 /** Performs a run of a job on the calling thread, and records its outcome. An interrupt cancels the run. */
-record JobRunner(Site site, InstantSource clock, Consumer<Occurrence> events) {
+record JobRunner(Site site, InstantSource clock, Consumer<Occurrence> events) implements JobScheduler.Runner<LocalJob> {
     private static final System.Logger LOG = System.getLogger(JobRunner.class.getName());
 
-    /**
-     * Runs a job that has {@linkplain LocalJob#begin begun}.
-     *
-     * @param cancellation returns why the thread was interrupted; empty if it was not, or if the node is stopping
-     */
-    void run(LocalJob job, Supplier<Optional<String>> cancellation) {
+    @Override
+    public Object resource(LocalJob job) {
+        return job.definition().guest();
+    }
+
+    @Override
+    public String begin(LocalJob job) {
+        job.begin();
+        return "quorate-replication-" + job.definition().id();
+    }
+
+    @Override
+    public void run(LocalJob job, Supplier<Optional<String>> cancellation) {
         var definition = job.definition();
         long start = System.nanoTime();
         try (var run = new OutgoingRun(site, definition, clock, job::log)) {

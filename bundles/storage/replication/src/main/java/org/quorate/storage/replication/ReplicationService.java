@@ -22,7 +22,6 @@ import org.quorate.health.Severity;
 import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
-import org.quorate.node.demand.NodeStart;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.peer.PeerConnection;
@@ -35,6 +34,7 @@ import org.quorate.spi.metrics.MetricSource;
 import org.quorate.storage.ReplicationStatus;
 import org.quorate.storage.Replications;
 import org.quorate.storage.StorageException;
+import org.quorate.threads.JobScheduler;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -46,8 +46,7 @@ import org.quorate.tree.TreeException;
 @OnDemand(Subsystem.REPLICATION)
 public final class ReplicationService implements Replications, HealthCheck, MetricSource, PeerService {
     private static final System.Logger LOG = System.getLogger(ReplicationService.class.getName());
-    private static final long START_DELAY_SECONDS = 10;
-    private static final long TICK_SECONDS = 3;
+    private static final long STOP_SECONDS = 3;
     private static final long SURVEY_SECONDS = 10;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
@@ -81,27 +80,16 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
                 node -> nodes.find(node).filter(ClusterNode::online).isPresent(),
                 event -> Optional.ofNullable(events).ifPresent(log -> log.record(event)));
         receiver = new Receiver(site);
-        var _ = timer.scheduleWithFixedDelay(this::tick, START_DELAY_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
-        var _ = surveyor.scheduleWithFixedDelay(this::survey, START_DELAY_SECONDS, SURVEY_SECONDS, TimeUnit.SECONDS);
+        JobScheduler.repeat(timer, scheduler::tick);
+        var _ = surveyor.scheduleWithFixedDelay(this::survey, SURVEY_SECONDS, SURVEY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Deactivate
     void close() throws InterruptedException {
         timer.shutdownNow();
         surveyor.shutdownNow();
-        timer.awaitTermination(TICK_SECONDS, TimeUnit.SECONDS);
+        timer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         scheduler.stop();
-    }
-
-    private void tick() {
-        try {
-            NodeStart.await();
-            scheduler.tick();
-        } catch (IOException | TreeException | StorageException e) {
-            LOG.log(System.Logger.Level.DEBUG, "replication: the next round tries again", e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void survey() {
@@ -138,7 +126,7 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
                 .orElseThrow(() -> new StorageException(
                         "node " + site.self() + " has no replication job " + job + "; ask the node that has its guest"))
                 .request();
-        timer.execute(this::tick);
+        timer.execute(() -> JobScheduler.perform(scheduler::tick));
     }
 
     private void refresh() throws StorageException {

@@ -8,14 +8,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.quorate.events.Occurrence;
@@ -23,23 +21,18 @@ import org.quorate.events.Severity;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.storage.StorageException;
-import org.quorate.threads.Supervised;
+import org.quorate.threads.JobScheduler;
 import org.quorate.tree.TreeException;
 
 /** Follows {@code replication.cfg} and starts the runs that are due. One thread calls {@link #tick} and {@link #stop}. */
 final class Scheduler {
-    private static final int MAX_RUNS = 2;
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
-    private record Run(LocalJob job, Thread thread, AtomicReference<Optional<String>> cancellation) {}
-
     private final Site site;
     private final InstantSource clock;
     private final JobRunner runner;
     private final Predicate<String> online;
     private final Path directory;
     private final Map<String, LocalJob> jobs = new ConcurrentHashMap<>();
-    private final Map<Long, Run> runs = new HashMap<>();
+    private final JobScheduler<LocalJob> runs;
     private final Set<String> released = new HashSet<>();
 
     Scheduler(Site site, InstantSource clock, Predicate<String> online, Consumer<Occurrence> events) {
@@ -47,6 +40,7 @@ final class Scheduler {
         this.clock = clock;
         this.online = online;
         runner = new JobRunner(site, clock, events);
+        runs = new JobScheduler<>(runner);
         directory = site.store().state().resolve("replication/jobs");
     }
 
@@ -95,8 +89,7 @@ final class Scheduler {
 
     void tick() throws IOException, TreeException, StorageException, InterruptedException {
         var moved = refresh();
-        runs.values().removeIf(run -> !run.thread().isAlive());
-        runs.values().forEach(this::supervise);
+        runs.supervise(this::objection);
         jobs.values()
                 .forEach(job -> job.observeTarget(online.test(job.definition().target())));
         if (!site.tree().status().quorate()) {
@@ -115,18 +108,14 @@ final class Scheduler {
         cleanUp();
     }
 
-    private void supervise(Run run) {
-        var job = run.job().definition();
-        Optional<String> reason = Optional.empty();
-        if (!run.job().equals(jobs.get(job.id())) || !run.job().isRunnable()) {
-            reason = Optional.of("the job was changed, or its guest has moved, during the run");
-        } else if (!online.test(job.target()) && !job.removal().equals(Optional.of("local"))) {
-            reason = Optional.of("node " + job.target() + " is offline");
+    private Optional<String> objection(LocalJob running) {
+        var job = running.definition();
+        if (!running.equals(jobs.get(job.id())) || !running.isRunnable()) {
+            return Optional.of("the job was changed, or its guest has moved, during the run");
         }
-        if (reason.isPresent() && run.cancellation().get().isEmpty()) {
-            run.cancellation().set(reason);
-            run.thread().interrupt();
-        }
+        return online.test(job.target()) || job.removal().equals(Optional.of("local"))
+                ? Optional.empty()
+                : Optional.of("node " + job.target() + " is offline");
     }
 
     /** Makes this node the source of a job. If it was the target, the job reverses. */
@@ -157,18 +146,7 @@ final class Scheduler {
                 .filter(job -> job.next(now).filter(time -> !time.isAfter(now)).isPresent())
                 .sorted(Comparator.comparing(job -> job.status().lastTry().orElse(Instant.EPOCH)))
                 .toList();
-        for (var job : due) {
-            long guest = job.definition().guest();
-            if (runs.size() < MAX_RUNS && !runs.containsKey(guest)) {
-                var cancellation = new AtomicReference<Optional<String>>(Optional.empty());
-                job.begin();
-                var thread = Thread.ofPlatform()
-                        .daemon()
-                        .name("quorate-replication-" + job.definition().id())
-                        .start(Supervised.logged(() -> runner.run(job, cancellation::get)));
-                runs.put(guest, new Run(job, thread, cancellation));
-            }
-        }
+        runs.start(due);
     }
 
     /** Releases what QEMU holds for jobs that do not run, and deletes the state of those that have left this node. */
@@ -179,7 +157,7 @@ final class Scheduler {
             }
             long guest = Long.parseLong(name.substring(0, name.indexOf('-')));
             var job = jobs.get(name);
-            if (runs.containsKey(guest)) {
+            if (runs.uses(guest)) {
                 continue;
             }
             if (job == null) {
@@ -194,13 +172,10 @@ final class Scheduler {
 
     /** Waits for the runs that have been started. */
     void await(Duration timeout) throws InterruptedException {
-        for (var run : runs.values()) {
-            run.thread().join(timeout);
-        }
+        runs.await(timeout);
     }
 
     void stop() throws InterruptedException {
-        runs.values().forEach(run -> run.thread().interrupt());
-        await(STOP_TIMEOUT);
+        runs.stop();
     }
 }
