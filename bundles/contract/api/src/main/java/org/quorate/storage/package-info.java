@@ -1,6 +1,6 @@
 /** Storage and its volumes, as one node sees them. See {@link org.quorate.storage.Volumes}. */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.storage;
 

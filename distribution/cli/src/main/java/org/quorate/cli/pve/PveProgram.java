@@ -19,7 +19,7 @@ public final class PveProgram {
                 "cpusets delsnapshot df fsck fstrim listsnapshot mount move-volume move_volume pull push remote-migrate"
                         + " rescan rollback snapshot unmount";
             case "pvenode" -> "acme cert config task wakeonlan";
-            case "pvesm" -> "apiinfo export extractconfig import prune-backups scan";
+            case "pvesm" -> "apiinfo export extractconfig import scan";
             case "pvesr" -> "finalize-local-job prepare-local-job run set-state";
             default -> "";
         };

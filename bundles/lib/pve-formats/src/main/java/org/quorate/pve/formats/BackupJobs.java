@@ -49,20 +49,7 @@ public record BackupJobs(List<Job> jobs, List<FormatProblem> problems) {
 
         /** Returns whether the job selects a guest, given the guest's node and pool. */
         public boolean includes(long vmid, String node, Optional<String> pool) {
-            if (!options.getOrDefault("node", node).equals(node)) {
-                return false;
-            }
-            if (options.containsKey("pool")) {
-                return pool.equals(Optional.of(options.get("pool")));
-            }
-            if (flag("all", false) || options.containsKey("exclude")) {
-                return !lists("exclude", vmid);
-            }
-            return lists("vmid", vmid);
-        }
-
-        private boolean lists(String key, long vmid) {
-            return Values.list(options.getOrDefault(key, "")).contains(Long.toString(vmid));
+            return GuestSelection.of(options).includes(vmid, node, pool);
         }
 
         private boolean flag(String key, boolean absent) {

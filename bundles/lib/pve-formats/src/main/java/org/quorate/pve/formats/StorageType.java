@@ -29,7 +29,7 @@ public record StorageType(KeySchema keys, List<String> defaultContent, boolean s
             .optional(ValueType.LIST, "nodes")
             .optional(BOOLEAN, "disable", "shared")
             .optional(STRING, "bwlimit");
-    private static final KeySchema BACKUPS = COMMON.optional(STRING, "prune-backups")
+    private static final KeySchema BACKUPS = COMMON.optional(Retention.TYPE.asString(), Retention.KEY)
             .optional(INTEGER, "maxfiles")
             .optional(ValueType.integer(-1, Long.MAX_VALUE), "max-protected-backups");
     private static final KeySchema FILES = BACKUPS.optional(PATH, "path")

@@ -38,7 +38,7 @@ public final class ValueType {
     private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]{1,18}(\\.[0-9]*)?|\\.[0-9]+)");
 
-    private interface Parser {
+    interface Parser {
         Object parse(String value) throws FormatException;
     }
 
@@ -46,6 +46,15 @@ public final class ValueType {
 
     private ValueType(Parser parser) {
         this.parser = parser;
+    }
+
+    static ValueType of(Parser parser) {
+        return new ValueType(parser);
+    }
+
+    /** Converts a value, for a type that builds on this one. The message of a failure lacks the key. */
+    Object convert(String value) throws FormatException {
+        return parser.parse(value);
     }
 
     /** Returns the type of integers in an inclusive range. */

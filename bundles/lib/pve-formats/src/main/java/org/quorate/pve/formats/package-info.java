@@ -6,7 +6,7 @@
  * becomes a {@link org.quorate.pve.formats.FormatProblem}, and the caller decides whether to warn or to reject the file.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.pve.formats;
 

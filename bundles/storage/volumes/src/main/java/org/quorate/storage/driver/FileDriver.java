@@ -183,8 +183,9 @@ public final class FileDriver implements StorageDriver {
         var path = directory.path(name);
         try {
             requireNoClones(directory, name);
-            if (name.startsWith("backup/") && Files.exists(Path.of(path + ".protected"))) {
-                throw new StorageException("the backup is protected; delete " + path + ".protected first");
+            if (name.startsWith("backup/") && new ArchiveFile(path).isProtected()) {
+                throw new StorageException(
+                        "the backup is protected; clear that with 'quorate volume set --protected 0' first");
             }
             if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 lock.acquire().close(); // fails without quorum, before any data is destroyed
@@ -193,6 +194,9 @@ public final class FileDriver implements StorageDriver {
             try (var held = lock.acquire()) {
                 held.check();
                 Files.deleteIfExists(path);
+                if (name.startsWith("backup/")) {
+                    new ArchiveFile(path).deleteAttributes();
+                }
                 if (StorageDirectory.content(name).equals(StorageDirectory.IMAGES)) {
                     removeIfEmpty(Objects.requireNonNull(path.getParent()));
                 }

@@ -9,16 +9,13 @@ import org.quorate.pve.formats.StorageConfig;
 /** Finds keys of Proxmox VE that the built-in drivers do not implement. The storage still works, so they are not refused. */
 public final class UnsupportedKeys {
     private static final String UNTHROTTLED = "volumes are zeroed at full speed";
-    private static final String UNPRUNED = "all backups are kept until you delete them";
 
     /** What happens instead, by key. */
     private static final Map<String, String> CONSEQUENCES = Map.of(
             "base", "the base volume is not activated, so the volume group must already be visible",
             "bwlimit", "transfers are limited only by the bwlimit of datacenter.cfg or of the request",
             "krbd", "the built-in driver maps no kernel devices, and QEMU connects to Ceph itself",
-            "maxfiles", UNPRUNED,
             "preallocation", "new images are sparse",
-            "prune-backups", UNPRUNED,
             "saferemove-stepsize", UNTHROTTLED,
             "saferemove_throughput", UNTHROTTLED,
             "snapshot-as-volume-chain", "no volume chains are created");
@@ -40,7 +37,7 @@ public final class UnsupportedKeys {
     public static List<String> describe(String id, String type, Map<String, String> keys) {
         return keys.keySet().stream()
                 .filter(key -> isBuiltIn(type) && CONSEQUENCES.containsKey(key))
-                .filter(key -> !keys.getOrDefault(key, "").matches("(?i)|0|off|no|false|keep-all=1"))
+                .filter(key -> !keys.getOrDefault(key, "").matches("(?i)|0|off|no|false"))
                 .sorted()
                 .map(key -> "storage '" + id + "': " + key + " is not supported; " + CONSEQUENCES.get(key))
                 .toList();

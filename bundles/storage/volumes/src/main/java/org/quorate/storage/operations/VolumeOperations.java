@@ -20,6 +20,7 @@ import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Default;
+import org.quorate.spi.operation.JsonName;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationException.Kind;
@@ -36,6 +37,7 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
+import org.quorate.storage.driver.ArchiveFile;
 import org.quorate.tasks.Tasks;
 import org.quorate.tree.ClusterTree;
 
@@ -50,7 +52,15 @@ public final class VolumeOperations implements OperationProvider {
     private final ConfigFiles files;
 
     /** A disk image, ISO image, template, backup or snippet. */
-    public record Content(String volid, String content, String format, long size, long ctime, Optional<Long> vmid)
+    public record Content(
+            String volid,
+            String content,
+            String format,
+            long size,
+            long ctime,
+            Optional<Long> vmid,
+            Optional<String> notes,
+            @JsonName("protected") Optional<Boolean> isProtected)
             implements Reply {}
 
     /** A volume in the JSON of {@code pvesm list}. */
@@ -107,7 +117,7 @@ public final class VolumeOperations implements OperationProvider {
     }
 
     /** A disk or backup needs a privilege on its guest, or on all guests if its name shows none. */
-    private static boolean isVisible(Caller caller, StorageId storage, Volume volume) {
+    static boolean isVisible(Caller caller, StorageId storage, Volume volume) {
         var guest = owner(volume).map(vmid -> "/vms/" + vmid).orElse("/vms");
         return !volume.content().matches("images|rootdir|backup")
                 || caller.isRoot()
@@ -123,13 +133,17 @@ public final class VolumeOperations implements OperationProvider {
         boolean rootdir = volume.content().equals("images")
                 && owner.isPresent()
                 && containers.computeIfAbsent(owner.get(), this::isContainer);
+        var archive = Optional.of(new ArchiveFile(volume.path()))
+                .filter(_ -> volume.content().equals("backup"));
         return new Content(
                 volume.id(),
                 rootdir ? "rootdir" : volume.content(),
                 volume.format(),
                 volume.bytes(),
                 listed.time().getEpochSecond(),
-                owner);
+                owner,
+                archive.flatMap(ArchiveFile::notes),
+                archive.map(ArchiveFile::isProtected));
     }
 
     private boolean isContainer(long vmid) {
@@ -237,17 +251,23 @@ public final class VolumeOperations implements OperationProvider {
         return ProgramResult.of(ProgramResult.OK, Table.printable(path) + "\n", path);
     }
 
-    private static VolumeId on(StorageId storage, String name) {
+    static VolumeId on(StorageId storage, String name) {
         return VolumeId.on(storage.text(), name)
                 .orElseThrow(() -> OperationException.invalid("volume", "is not on storage '" + storage.text() + "'"));
     }
 
     /** A backup can also be deleted by a caller who may create it. */
-    private static void authorize(Caller caller, VolumeId volume) {
-        var path = "/storage/" + volume.storage();
-        boolean ownBackup = volume.name().startsWith("backup/")
-                && caller.may("Datastore.AllocateSpace", path)
-                && volume.owner()
+    static void authorize(Caller caller, VolumeId volume) {
+        authorize(
+                caller,
+                volume.storage(),
+                volume.owner().filter(_ -> volume.name().startsWith("backup/")));
+    }
+
+    static void authorize(Caller caller, String storage, Optional<Long> backupsOf) {
+        var path = "/storage/" + storage;
+        boolean ownBackup = caller.may("Datastore.AllocateSpace", path)
+                && backupsOf
                         .filter(guest -> caller.may("VM.Backup", "/vms/" + guest))
                         .isPresent();
         if (!caller.isRoot() && !caller.may("Datastore.Allocate", path) && !ownBackup) {

@@ -94,13 +94,15 @@ class DefinitionOperationsTest {
 
     @Test
     void aKeyOrTypeWithoutEffectCausesAWarning() throws Exception {
-        calls.command("pvesm add dir dump --path /srv/dump --prune-backups keep-all=1".split(" "));
+        calls.command("pvesm add dir dump --path /srv/dump --prune-backups keep-last=3".split(" "));
         assertThat(calls.warnings()).isEmpty();
-        calls.command("pvesm set dump --prune-backups keep-last=3".split(" "));
+        assertThatThrownBy(() -> calls.command("pvesm set dump --prune-backups keep-lats=3".split(" ")))
+                .hasMessageContaining("keep-last");
+        calls.command("pvesm set dump --preallocation full".split(" "));
         calls.command("pvesm add zfspool tank --pool tank".split(" "));
         assertThat(calls.warnings())
                 .satisfiesExactly(
-                        first -> assertThat(first).contains("'dump': prune-backups is not supported"),
+                        first -> assertThat(first).contains("'dump': preallocation is not supported"),
                         second -> assertThat(second).contains("zfspool; install a plugin"));
     }
 
