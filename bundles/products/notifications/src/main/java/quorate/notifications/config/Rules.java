@@ -26,7 +26,7 @@ final class Rules {
             "must be optional days and a period within one day, such as 'mon..fri 8:00-17:30'";
 
     /** Proxmox VE routes its own messages with the same matchers. */
-    private static final List<String> PROXMOX_TYPES = List.of("package-updates", "system-mail", "vzdump");
+    private static final List<String> PROXMOX_TYPES = List.of("package-updates", "system-mail");
 
     private Rules() {}
 

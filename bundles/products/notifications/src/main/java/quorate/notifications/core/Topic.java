@@ -10,12 +10,12 @@ import org.quorate.events.Severity;
  * One aspect of a notification, which matchers judge on its own. A failed node often has three: fencing, failover and health.
  *
  * @param hostname the node that is affected; may be empty
- * @param job the id of a replication job; may be empty
+ * @param job the id of a replication or backup job; may be empty
  */
 public record Topic(String type, Severity severity, String hostname, String job) {
     /** The types that matchers see. */
     public static final List<String> TYPES =
-            List.of("failover", "fencing", "health", "quarantine", "quorum", "replication");
+            List.of("failover", "fencing", "health", "quarantine", "quorum", "replication", "vzdump");
 
     /** Returns the fields that have a value, under the names that Proxmox VE uses. */
     public Map<String, String> fields() {

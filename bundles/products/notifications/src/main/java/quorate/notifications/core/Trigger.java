@@ -53,8 +53,23 @@ record Trigger(String subject, String headline, String statement, Topic topic, b
                                 + reason(what),
                         new Topic("replication", Severity.ERROR, event.node(), what.text("job")),
                         false);
+            case "backup.failed" -> backup(event, "failed", Severity.ERROR);
+            case "backup.unpruned" -> backup(event, "could not prune", Severity.WARNING);
             default -> null;
         };
+    }
+
+    /** The failures of one job on one node are one incident, whose chain names the guests. */
+    private static Trigger backup(Event event, String outcome, Severity severity) {
+        var what = event.what();
+        var job = what.text("job");
+        var subject = (job.isEmpty() ? "backup" : "backup job " + job) + " on " + event.node();
+        return new Trigger(
+                subject,
+                subject + " " + outcome,
+                "The " + subject + " " + outcome + ", most recently for guest " + what.text("guest") + reason(what),
+                new Topic("vzdump", severity, event.node(), job),
+                false);
     }
 
     /** Returns the headline that this one makes obsolete; may be empty. */

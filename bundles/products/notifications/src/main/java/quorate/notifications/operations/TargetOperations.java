@@ -11,6 +11,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
 import org.quorate.events.Severity;
 import org.quorate.node.NodeIdentity;
+import org.quorate.pve.formats.JobsConfig;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.IndexEntry;
@@ -131,6 +132,9 @@ public final class TargetOperations implements OperationProvider {
         status.nodes().forEach(member -> values.add(new FieldValue("hostname", member.name())));
         ReplicationConfig.parse(tree.contentOrEmpty(ReplicationConfig.FILE)).jobs().stream()
                 .filter(job -> caller.may("VM.Audit", "/vms/" + job.guest()))
+                .forEach(job -> values.add(new FieldValue("job-id", job.id())));
+        JobsConfig.parse(tree.contentOrEmpty(JobsConfig.FILE)).jobs().stream()
+                .filter(_ -> caller.may("Sys.Audit", "/"))
                 .forEach(job -> values.add(new FieldValue("job-id", job.id())));
         return values;
     }

@@ -252,6 +252,21 @@ class LedgerTest {
     }
 
     @Test
+    void theFailedGuestsOfABackupJobAreOneMessage() {
+        record(what("backup.failed", "job", "nightly").with("guest", 100).withReason("no space"));
+        record(what("backup.failed", "job", "nightly").with("guest", 101).withReason("it is locked"));
+        assertThat(run(100)).singleElement().satisfies(message -> {
+            assertThat(message.title()).matches("backup job nightly on \\w+ failed");
+            assertThat(message.topics())
+                    .singleElement()
+                    .satisfies(topic -> assertThat(topic.fields())
+                            .containsEntry("type", "vzdump")
+                            .containsEntry("job-id", "nightly"));
+            assertThat(message.text()).contains("no space", "guest 101: it is locked");
+        });
+    }
+
+    @Test
     void manyFailedJobsAreOneMessageOfBoundedSize() {
         IntStream.range(100, 600)
                 .forEach(guest ->
