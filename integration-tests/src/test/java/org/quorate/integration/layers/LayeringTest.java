@@ -154,6 +154,7 @@ class LayeringTest {
                 "org.quorate.events.observe..",
                 "org.quorate.config.replicated.trial..",
                 "org.quorate.guest.order..",
+                "org.quorate.guest.jobs.core..",
                 "org.quorate.ha.config..",
                 "org.quorate.ha.manager..",
                 "org.quorate.ha.control..",

@@ -1,15 +1,16 @@
 package org.quorate.guest.service;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.archive.VolumeStreams;
+import org.quorate.storage.BackupArchives;
 import org.quorate.tasks.Cancellation;
 
 /** Performs one request to write guests to archives. The constructor checks the request. */
@@ -19,15 +20,22 @@ final class Backup {
 
     private final GuestHost host;
     private final VolumeStreams streams;
-    private final Set<GuestId> guests = new LinkedHashSet<>();
+    private final List<GuestId> guests;
+    private final BackupPolicy policy;
     private final BackupOptions options;
 
-    Backup(GuestHost host, VolumeStreams streams, Caller caller, Map<String, String> request)
+    Backup(
+            GuestHost host,
+            VolumeStreams streams,
+            Supplier<Optional<BackupArchives>> archives,
+            Caller caller,
+            Map<String, String> request)
             throws GuestException, InterruptedException {
         this.host = host;
         this.streams = streams;
         var parameters = new Parameters("vzdump", request);
-        select(parameters, caller);
+        guests = BackupSelection.of(host.files(), caller, parameters);
+        policy = new BackupPolicy(host, archives, caller, parameters);
         options = BackupOptions.of(host, caller, parameters);
         if (guests.size() == 1 && !request.getOrDefault("vmid", "").isEmpty()) {
             GuestBackup.check(host, guests.iterator().next()); // Among several, one guest must not prevent the others.
@@ -36,26 +44,6 @@ final class Backup {
 
     static String configEntry(GuestId guest) {
         return guest.type().id() + ".conf";
-    }
-
-    private void select(Parameters parameters, Caller caller) throws GuestException {
-        var ids = parameters.list("vmid");
-        boolean all = parameters.flag("all", false);
-        if (all != ids.isEmpty() || !ids.stream().allMatch(id -> id.matches("[1-9][0-9]{0,8}"))) {
-            throw parameters.invalid("give either vmid, as a list of guest IDs, or all=1");
-        }
-        for (var id : ids) {
-            Privileges.require(caller, "/vms/" + id, "VM.Backup");
-            guests.add(host.files()
-                    .find(Long.parseLong(id))
-                    .orElseThrow(() -> new GuestException(Kind.NOT_FOUND, "guest " + id + " does not exist"))
-                    .guest());
-        }
-        if (all) {
-            host.files().list(host.files().node()).stream()
-                    .filter(guest -> caller.may("VM.Backup", guest.aclPath()))
-                    .forEach(guests::add);
-        }
     }
 
     /** Returns the selected guests, in the order of their backups. */
@@ -69,7 +57,7 @@ final class Backup {
         return tasks.run("vzdump", subject, caller.getName(), log -> {
             var results = new ArrayList<BackupResult>();
             for (var guest : guests) {
-                results.add(save(guest, log));
+                results.add(policy.record(save(guest, log), log));
             }
             conclude(results, log);
         });
@@ -80,7 +68,7 @@ final class Backup {
         Cancellation.check();
         String reason;
         try {
-            return new GuestBackup(host, streams, options, guest, log).run();
+            return policy.apply(new GuestBackup(host, streams, options, guest, log).run(), log);
         } catch (GuestException e) {
             reason = String.valueOf(e.getMessage());
         } catch (InterruptedException e) {

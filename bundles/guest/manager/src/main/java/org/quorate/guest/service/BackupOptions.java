@@ -24,7 +24,6 @@ record BackupOptions(Path directory, String prefix, boolean compress, long bytes
                 .choice("compress", "0", "1", "gzip", "lzo", "zstd")
                 .orElse("0")
                 .equals("0");
-        parameters.flag("remove", true); // Allows pruning, but all backups are kept.
         long bytesPerSecond = parameters.bandwidth("backup", caller, host.files());
         parameters.requireNoOthers();
         Path directory;

@@ -14,7 +14,7 @@ sealed interface BackupResult {
     record Saved(GuestId guest, Path file, String name) implements BackupResult {}
 
     /**
-     * A backup that has left no archive.
+     * A backup that has left no archive, or none with the requested protection.
      *
      * @param reason names the guest
      */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.guest.jobs.ProgressStore;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.GuestType;
@@ -149,6 +150,7 @@ record GuestFiles(ClusterTree tree, String node) {
         var file = new GuestFile(guest, node, content);
         try {
             delete(guest, ReplicaGuard.LINEAGE + "/" + guest.id()); // Any replica belongs to an earlier guest.
+            delete(guest, ProgressStore.path(guest.id()));
             createDirectory(file.path());
             ClusterTree.await(tree.put(file.path(), content));
             return file;

@@ -28,13 +28,14 @@ import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.health.HealthCheck;
+import org.quorate.storage.BackupArchives;
 import org.quorate.tasks.Tasks;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.Author;
 
 /** Dispatches an operator's requests, and runs the cold start. HA calls {@link LocalGuests} instead, which does not refer to HA. */
 @Component(
-        service = {Guests.class, HealthCheck.class},
+        service = {Guests.class, HealthCheck.class, GuestManager.class},
         property = HealthCheck.NAME + "=cold-start")
 @OnDemand(Subsystem.GUESTS)
 public final class GuestManager implements Guests, HealthCheck {
@@ -44,6 +45,8 @@ public final class GuestManager implements Guests, HealthCheck {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable Accounts accounts;
+
+    volatile Supplier<Optional<BackupArchives>> archives = Optional::empty;
 
     private volatile Supplier<Optional<DiskImages>> images = Optional::empty;
     private final VolumeStreams streams = new VolumeStreams(() -> images.get());
@@ -64,6 +67,7 @@ public final class GuestManager implements Guests, HealthCheck {
             @Reference Demands demands) {
         this(local.host(), tasks, boot.record(), Thread::sleep);
         ha = () -> demands.find(HighAvailability.class);
+        archives = () -> demands.find(BackupArchives.class);
         images = () -> demands.find(DiskImages.class);
         if (boot.startsGuests()) {
             coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
@@ -136,7 +140,11 @@ public final class GuestManager implements Guests, HealthCheck {
 
     @Override
     public String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
-        return new Backup(host, streams, caller, parameters).submit(tasks, caller);
+        return prepareBackup(caller, parameters).submit(tasks, caller);
+    }
+
+    Backup prepareBackup(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
+        return new Backup(host, streams, archives, caller, parameters);
     }
 
     @Override

@@ -12,6 +12,8 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HighAvailability;
+import org.quorate.pve.formats.FormatException;
+import org.quorate.pve.formats.JobsConfig;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
@@ -112,7 +114,7 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
                 .toList();
     }
 
-    /** Removes the guest from HA and deletes its replication jobs. */
+    /** Removes the guest from HA and from backup jobs, and deletes its replication jobs. */
     void purge(GuestId guest, Consumer<String> log) throws GuestException, InterruptedException {
         try {
             if (haEntry(guest).isPresent()) {
@@ -128,7 +130,16 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
                                         .bytes());
                 log.accept("removed replication job " + job + "; its copies remain on the target node");
             }
-        } catch (HaRefusedException e) {
+            if (files.tree().has(JobsConfig.FILE)
+                    && files.tree()
+                            .update(
+                                    JobsConfig.FILE,
+                                    content -> JobsConfig.parse(content)
+                                            .withoutGuest(guest.id())
+                                            .bytes())) {
+                log.accept("removed " + guest + " from the backup jobs; its archives remain");
+            }
+        } catch (HaRefusedException | FormatException e) {
             throw guest.error(Kind.CONFLICT, e);
         } catch (TreeException e) {
             throw GuestFiles.failure(guest, e);

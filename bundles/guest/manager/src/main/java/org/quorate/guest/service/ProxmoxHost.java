@@ -19,8 +19,6 @@ import org.quorate.guest.GuestException.Kind;
  * @param root the root of the machine's file system
  */
 record ProxmoxHost(Path root) {
-    private static final String UNIT = "pve-guests.service";
-
     /** Returns the process of a guest that Proxmox VE has started. The PID of a container is not known, and is 0. */
     Optional<GuestActivity> activity(GuestId guest) throws GuestException {
         long id = guest.id();
@@ -39,10 +37,20 @@ record ProxmoxHost(Path root) {
 
     /** Returns whether Proxmox VE starts the {@code onboot} guests, or has done so since the machine booted. */
     boolean startsGuests() {
+        return runs("pve-guests.service");
+    }
+
+    /** Returns whether Proxmox VE runs the jobs of {@code jobs.cfg}. */
+    boolean runsJobs() {
+        return runs("pvescheduler.service");
+    }
+
+    /** Returns whether a unit is active, or will be started at boot. */
+    private boolean runs(String unit) {
         var units = root.resolve("etc/systemd/system");
-        boolean masked = Files.exists(units.resolve(UNIT)) && !Files.isRegularFile(units.resolve(UNIT));
-        return Files.exists(root.resolve("run/systemd/units/invocation:" + UNIT), LinkOption.NOFOLLOW_LINKS)
-                || (!masked && Files.exists(units.resolve("multi-user.target.wants/" + UNIT)));
+        boolean masked = Files.exists(units.resolve(unit)) && !Files.isRegularFile(units.resolve(unit));
+        return Files.exists(root.resolve("run/systemd/units/invocation:" + unit), LinkOption.NOFOLLOW_LINKS)
+                || (!masked && Files.exists(units.resolve("multi-user.target.wants/" + unit)));
     }
 
     private String read(String path) throws GuestException {

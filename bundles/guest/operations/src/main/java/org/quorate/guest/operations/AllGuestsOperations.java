@@ -14,6 +14,7 @@ import org.quorate.access.Caller;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.formats.BackupJobs;
+import org.quorate.pve.formats.GuestSelection;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Keys;
@@ -77,13 +78,13 @@ public final class AllGuestsOperations implements OperationProvider {
     @Command(value = "guest backup {vmid...}", view = "follow")
     @Allowed(Allowed.USERS)
     @Unsupported("""
-            exclude exclude-path fleecing ionice=7 job-id lockwait=180 mailnotification=always mailto maxfiles notes-template
-            notification-mode=auto pbs-change-detection-mode performance pigz=0 pool protected=0 prune-backups=keep-all=1 quiet=0
+            exclude-path fleecing ionice=7 lockwait=180 mailnotification=always mailto
+            notification-mode=auto pbs-change-detection-mode performance pigz=0 quiet=0
             script stdexcludes=1 stdout=0 stop=0 stopwait=10 tmpdir zstd=1""")
     public String backUp(
             OperationContext context,
             @Field(value = "guest IDs", optional = true) List<String> vmid,
-            @Keys({GuestOptions.BACKUP, GuestOptions.BANDWIDTH}) OpenParameters options)
+            @Keys({GuestOptions.BACKUP, GuestOptions.RETENTION, GuestOptions.BANDWIDTH}) OpenParameters options)
             throws InterruptedException {
         return GuestServices.call(
                 context,
@@ -91,15 +92,18 @@ public final class AllGuestsOperations implements OperationProvider {
                 values -> services.guests().backUp(context.caller(), values));
     }
 
-    @Operation("List the guests of the cluster that no enabled backup job selects.\nQuorate does not run the jobs.")
+    @Operation("List the guests of the cluster that no enabled backup job selects.")
     @Route("GET /cluster/backup-info/not-backed-up")
     @Command("guest not-backed-up")
     @Allowed("Sys.Audit")
     public List<Uncovered> notBackedUp(Caller caller) {
         var jobs = new ArrayList<>(BackupJobs.parse(files.read(BackupJobs.FILE)).jobs());
         jobs.addAll(BackupJobs.parseCron(files.read(BackupJobs.CRON_FILE)).jobs());
+        var selections =
+                jobs.stream().map(job -> GuestSelection.of(job.options())).toList();
         return inventory.guests(caller).stream()
-                .filter(guest -> jobs.stream().noneMatch(job -> job.includes(guest.id(), guest.node(), guest.pool())))
+                .filter(guest ->
+                        selections.stream().noneMatch(job -> job.includes(guest.id(), guest.node(), guest.pool())))
                 .map(guest -> new Uncovered(guest.id(), guest.type(), guest.name()))
                 .toList();
     }

@@ -75,10 +75,19 @@ final class GuestOptions {
             full: accepted for compatibility; every clone is full""";
     static final String BACKUP = """
             all: back up all guests of this node
+            exclude VMID,...: back up all guests of this node except these
+            pool POOL: back up the guests of this node that are in this pool
+            job-id ID: job to name in events and notifications
             storage STORAGE: storage with the content type backup (default: local)
             dumpdir DIRECTORY: write to this directory instead
             compress METHOD: 1, gzip, lzo and zstd all select Deflate (default: 0)
             mode MODE: snapshot, suspend or stop; the guest must be stopped in each""";
+    static final String RETENTION = """
+            prune-backups RETENTION: archives to keep, such as keep-last=3,keep-weekly=4 (default: from the storage)
+            maxfiles COUNT: deprecated; the same as keep-last
+            remove: with 0, do not prune after the backup (default: 1)
+            protected: protect the archive against pruning and deletion
+            notes-template TEXT: notes, with {{guestname}}, {{vmid}}, {{node}} and {{cluster}}""";
     static final String RESTORE = """
             storage STORAGE: storage for all volumes (default: the original one of each)
             unique: generate new MAC addresses and a new SMBIOS UUID

@@ -35,8 +35,8 @@ public final class InventoryFileCheck implements FileCheck {
                         SectionFile.parse(path, SectionSyntax.STANDARD, content).problems());
             case ReplicationConfig.FILE ->
                 warnings(ReplicationConfig.parse(content).problems());
-            case BackupJobs.FILE -> backup(BackupJobs.parse(content));
-            case BackupJobs.CRON_FILE -> backup(BackupJobs.parseCron(content));
+            case BackupJobs.FILE -> warnings(BackupJobs.parse(content).problems());
+            case BackupJobs.CRON_FILE -> cron(BackupJobs.parseCron(content));
             default -> guest(path, content);
         };
     }
@@ -50,12 +50,13 @@ public final class InventoryFileCheck implements FileCheck {
     }
 
     /** Adds one warning for a file with enabled jobs, because an operator could rely on their backups. */
-    private static List<FileProblem> backup(BackupJobs config) {
+    private static List<FileProblem> cron(BackupJobs config) {
         var idle = config.jobs().stream()
                 .limit(1)
-                .map(job -> FileProblem.warning(
-                        job.line(),
-                        "Quorate does not run backup jobs; make sure that another program runs them, or disable them"));
+                .map(
+                        job -> FileProblem.warning(
+                                job.line(),
+                                "Quorate does not run the jobs of this file; replace them with 'quorate backup-job add', or make sure that cron runs them"));
         return Stream.concat(warnings(config.problems()).stream(), idle).toList();
     }
 

@@ -22,10 +22,11 @@ class InventoryFileCheckTest {
     }
 
     @Test
-    void backupJobsAreReportedBecauseNothingRunsThem() {
+    void cronJobsAreReportedBecauseNothingRunsThem() {
         assertThat(check("replication.cfg", "local: 100-0\n\ttarget n2\n")).isEmpty();
         assertThat(check("jobs.cfg", "vzdump: a\n\tall 1\n\nvzdump: b\n\tall 1\n"))
-                .hasSize(1);
+                .isEmpty();
+        assertThat(check("vzdump.cron", "0 2 * * 6 root vzdump --all\n")).hasSize(1);
         assertThat(check("vzdump.cron", "PATH=\"/usr/bin\"\n")).isEmpty();
     }
 }
