@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
@@ -153,10 +154,36 @@ class RestStreamsTest {
         var sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(image)));
         assertThat(outcome(upload(uploader, storage, sha1 + sum + " " + file))).isEqualTo("OK");
         assertThat(Files.mismatch(stored, image)).isEqualTo(-1);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(stored)))
+                .endsWith("---");
         assertThat(upload(uploader, storage, file)).contains("already exists");
         var plain = "nodes/" + node + "/storage/files/upload?content=iso&filename=" + stored.getFileName();
         assertThat(outcome(root.upload(plain, "new".getBytes(UTF_8)).body())).isEqualTo("OK");
         assertThat(stored).hasContent("new");
+    }
+
+    @Test
+    void onlyItsOwnerOrAnAdministratorStopsAnUpload() throws Exception {
+        var output = directory.resolve("stopped");
+        try (var owner = as(uploader);
+                var other = as(token("other", ""))) {
+            for (var api : List.of(owner, root)) {
+                var slow = CURL.start(output, curl(uploader, "n2/files", "--limit-rate 20k " + iso("stopped.iso")));
+                try {
+                    Await.until("the upload has begun", () -> drafts() == 1);
+                    var running = expect(200, root, "GET nodes/n2/tasks?source=active&typefilter=imgcopy", "");
+                    var stop = "DELETE nodes/n2/tasks/" + field("upid", running);
+                    assertThat(expect(403, other, stop, "")).contains("Sys.Modify");
+                    assertThat(expect(200, api, stop, "")).isEqualTo("{\"data\":null}");
+                    assertThat(outcome(running)).startsWith("stopped by root@pam");
+                    assertThat(drafts()).isZero();
+                    slow.waitFor();
+                } finally {
+                    slow.destroyForcibly().waitFor();
+                }
+            }
+        }
+        assertThat(directory.resolve("template/iso/stopped.iso")).doesNotExist();
     }
 
     @Test

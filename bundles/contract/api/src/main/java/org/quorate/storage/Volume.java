@@ -9,7 +9,8 @@ import java.util.OptionalLong;
  * @param id {@code STORAGE:NAME}, or an absolute path for a host file or device
  * @param path where this node finds the volume while it is active. For a Ceph image, this is no file, but the name {@code rbd:...} that
  *     QEMU's programs accept.
- * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code subvol} (a directory), {@code iso}, or the format of an archive
+ * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code subvol} (a directory), {@code iso}, or the format of an archive; {@code unreadable} for
+ *     a damaged volume, which has the size 0 and can only be deleted
  * @param content the content type, such as {@code images} or {@code iso}
  * @param bytes the size that a guest sees; 0 for a directory
  * @param owner the guest that owns the volume

@@ -334,7 +334,9 @@ abstract class GuestResources implements MovableRuntime {
             guard.get().requireCopies(id, copied.map(GuestDisk::volume).toList());
         }
         for (var disk : unshared) {
-            if (volumes.find(disk.volume()).isEmpty()) {
+            if (volumes.find(disk.volume())
+                    .filter(found -> !found.format().equals("unreadable"))
+                    .isEmpty()) {
                 throw new StorageException(self + " has no copy of " + disk.volume() + "; it has not been replicated");
             }
         }

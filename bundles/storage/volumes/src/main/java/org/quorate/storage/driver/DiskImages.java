@@ -24,6 +24,13 @@ public record DiskImages(StorageTools programs) {
     /** The exit codes of {@code qemu-img check} for no findings, and for harmless leaks. */
     private static final Set<Integer> INTACT = Set.of(0, 3);
 
+    /** Returns the time for {@link #inspect}: five minutes, and enough to read the whole image at 10 MiB/s, up to a day. */
+    public static Duration checkTimeout(Volume volume) {
+        return Duration.ofMinutes(5)
+                .plusSeconds(Math.clamp(
+                        volume.bytes() / (10 << 20), 0, Duration.ofDays(1).toSeconds()));
+    }
+
     /** Implements {@link org.quorate.storage.Volumes#inspect}. */
     public Volume inspect(Volume volume) throws StorageException, InterruptedException {
         if (volume.owner().isPresent() && volume.format().equals("subvol")) {
@@ -55,7 +62,9 @@ public record DiskImages(StorageTools programs) {
         // QEMU reads the missing end of a truncated image as zeros.
         if (format.matches("qcow2|vmdk")
                 && !INTACT.contains(programs.status(
-                        QEMU_IMG, TIMEOUT, List.of("check", "-f", format, RbdImage.argument(volume.path()))))) {
+                        QEMU_IMG,
+                        checkTimeout(volume),
+                        List.of("check", "-f", format, RbdImage.argument(volume.path()))))) {
             throw new StorageException(
                     "it is truncated or damaged; download it again, or examine it with 'qemu-img check'");
         }

@@ -34,6 +34,7 @@ public final class FileDriver implements StorageDriver {
     private final StorageTools programs;
     private final Mounts mounts;
     private final NetworkMounts network;
+    private final PrivateFiles privateFiles = new PrivateFiles();
 
     /** Creates the driver. {@code paths} applies to unshared storage. */
     public FileDriver(LocalPaths paths, StorageTools programs, Mounts mounts, NetworkMounts.Passwords passwords) {
@@ -106,6 +107,9 @@ public final class FileDriver implements StorageDriver {
             if (!Files.isDirectory(measured)) {
                 return Optional.empty();
             }
+            if (TYPES.contains(storage.type())) {
+                privateFiles.closeOnce(directory);
+            }
             var store = Files.getFileStore(measured);
             long total = store.getTotalSpace();
             return Optional.of(new StorageUsage(total, total - store.getUnallocatedSpace(), store.getUsableSpace()));
@@ -117,7 +121,7 @@ public final class FileDriver implements StorageDriver {
     /** Returns whether a storage has the file of a volume. */
     public boolean has(StorageSettings storage, String name) throws StorageException {
         return StorageDirectory.of(storage, paths).isValid(name)
-                && find(storage, name).isPresent();
+                && read(storage, name).isPresent();
     }
 
     /** Throws if a storage that lacks a volume looks like the mount point of a file system that is not mounted. */
@@ -147,6 +151,25 @@ public final class FileDriver implements StorageDriver {
     @Override
     public Optional<Volume> find(StorageSettings storage, String name) throws StorageException {
         try {
+            return new VolumeFiles(StorageDirectory.of(storage, paths)).findEvenIfUnreadable(name);
+        } catch (IOException e) {
+            throw Failures.cannot("read volume " + name, e);
+        }
+    }
+
+    /** Refuses a file that cannot be read, and closes a guest's directory that an earlier release has created. */
+    @Override
+    public void activate(StorageSettings storage, String name) throws StorageException {
+        if (read(storage, name)
+                .filter(volume -> volume.format().equals("subvol"))
+                .isPresent()) {
+            PrivateFiles.close(Objects.requireNonNull(
+                    StorageDirectory.of(storage, paths).path(name).getParent()));
+        }
+    }
+
+    private Optional<Volume> read(StorageSettings storage, String name) throws StorageException {
+        try {
             return new VolumeFiles(StorageDirectory.of(storage, paths)).find(name);
         } catch (IOException e) {
             throw Failures.cannot("read volume " + name, e);
@@ -164,11 +187,12 @@ public final class FileDriver implements StorageDriver {
             held.check();
             try {
                 Files.createDirectories(parent);
+                PrivateFiles.close(parent);
                 image.create(directory.path(name), programs);
             } finally {
                 removeIfEmpty(parent);
             }
-            return find(storage, name)
+            return read(storage, name)
                     .orElseThrow(() ->
                             new StorageException("volume " + name + " was deleted during its creation; try again"));
         } catch (IOException e) {
@@ -249,10 +273,10 @@ public final class FileDriver implements StorageDriver {
         if (!file.matches("[0-9]+/base-.*")) {
             return;
         }
-        for (var listed : new VolumeFiles(directory).list(List.of(StorageDirectory.IMAGES))) {
-            if (listed.volume().id().startsWith(directory.storage().id() + ":" + file + "/")) {
+        for (var disk : new VolumeFiles(directory).allDisks()) {
+            if (disk.id().startsWith(directory.storage().id() + ":" + file + "/")) {
                 throw new StorageException(
-                        "volume " + name + " is the base of " + listed.volume().id() + "; delete that clone first");
+                        "volume " + name + " is the base of " + disk.id() + "; delete that clone first");
             }
         }
     }

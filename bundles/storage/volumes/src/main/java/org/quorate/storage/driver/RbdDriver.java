@@ -1,6 +1,5 @@
 package org.quorate.storage.driver;
 
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -8,9 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageDriver;
@@ -20,6 +19,7 @@ import org.quorate.storage.ListedVolume;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Volume;
+import org.quorate.storage.driver.StorageTools.Outcome;
 import org.quorate.storage.driver.StorageTools.Program;
 import org.quorate.support.RbdImage;
 
@@ -36,6 +36,12 @@ public final class RbdDriver implements StorageDriver {
     private static final Duration REMOVE_TIMEOUT = Duration.ofDays(365);
 
     private static final int KIB = 1024;
+
+    /** The exit code of {@code rbd} for a missing pool, image or part of an image: ENOENT. */
+    private static final int MISSING = 2;
+
+    private static final int NOT_PERMITTED = 1;
+    private static final int TIMED_OUT = 110;
 
     private final StorageTools programs;
     private final CephClients clients;
@@ -72,8 +78,15 @@ public final class RbdDriver implements StorageDriver {
     @Override
     public List<ListedVolume> list(StorageSettings storage) throws StorageException, InterruptedException {
         var volumes = new ArrayList<ListedVolume>();
-        for (var image : listing(storage, "--long").getValuesAs(JsonObject.class)) {
+        // If it cannot open some images, rbd fails, but still lists the others.
+        var listing = listing(storage, "--long");
+        var others = new TreeSet<>(listing.status() == 0 ? List.<String>of() : names(storage));
+        if (listing.output().isBlank()) {
+            throw unreadablePool(storage, listing);
+        }
+        for (var image : listing.json().asJsonArray().getValuesAs(JsonObject.class)) {
             var name = image.getString("image");
+            others.remove(name);
             if (!image.containsKey("snapshot") && DiskNames.BLOCK.matcher(name).matches()) {
                 var parent = image.getOrDefault("parent", JsonValue.EMPTY_JSON_OBJECT)
                         .asJsonObject();
@@ -85,6 +98,11 @@ public final class RbdDriver implements StorageDriver {
                 volumes.add(new ListedVolume(describe(storage, id, image), Instant.EPOCH));
             }
         }
+        for (var name : others) {
+            if (DiskNames.BLOCK.matcher(name).matches()) {
+                volumes.add(new ListedVolume(examine(storage, name), Instant.EPOCH));
+            }
+        }
         return volumes;
     }
 
@@ -92,9 +110,29 @@ public final class RbdDriver implements StorageDriver {
     public Optional<Volume> find(StorageSettings storage, String name) throws StorageException, InterruptedException {
         var image = image(storage, name);
         // The exit code of "rbd info" is the same for a missing image and for a missing pool.
-        return names(storage).contains(image.image())
-                ? Optional.of(describe(storage, name, info(image)))
-                : Optional.empty();
+        return names(storage).contains(image.image()) ? Optional.of(examine(storage, name)) : Optional.empty();
+    }
+
+    /** Describes an image that the pool lists. */
+    private Volume examine(StorageSettings storage, String name) throws StorageException, InterruptedException {
+        var image = image(storage, name);
+        var info = attempt(image, "info", image.spec());
+        if (info.status() == TIMED_OUT) {
+            throw info.failure();
+        }
+        return info.status() == 0
+                ? describe(storage, name, info.json().asJsonObject())
+                : Failures.unreadable(storage, name, image.path(), StorageDirectory.IMAGES);
+    }
+
+    @Override
+    public void activate(StorageSettings storage, String name) throws StorageException, InterruptedException {
+        var image = image(storage, name);
+        if (queryIfPresent(image, "info", image.spec()).isEmpty()) {
+            throw new StorageException("the Ceph image " + image.spec()
+                    + " is partly deleted and cannot be opened; detach it from its guest, and delete it with 'pvesm free "
+                    + storage.id() + ":" + name + "'");
+        }
     }
 
     @Override
@@ -138,7 +176,10 @@ public final class RbdDriver implements StorageDriver {
             return;
         }
         lock.acquire().close(); // fails without quorum, before any data is destroyed
-        var snapshots = query(image, "snap", "ls", image.spec()).asJsonArray().getValuesAs(JsonObject.class);
+        var snapshots = queryIfPresent(image, "snap", "ls", image.spec())
+                .orElse(JsonValue.EMPTY_JSON_ARRAY)
+                .asJsonArray()
+                .getValuesAs(JsonObject.class);
         if (!snapshots.isEmpty()) {
             if (!query(image, "children", image.spec()).asJsonArray().isEmpty()) {
                 throw new StorageException(
@@ -157,7 +198,9 @@ public final class RbdDriver implements StorageDriver {
 
     /** Throws if a client on any machine has an image open for writing. */
     public void requireClosed(String volume, RbdImage image) throws StorageException, InterruptedException {
-        var watchers = query(image, "status", image.spec()).asJsonObject().getJsonArray("watchers");
+        var watchers = queryIfPresent(image, "status", image.spec())
+                .map(status -> status.asJsonObject().getJsonArray("watchers"))
+                .orElse(JsonValue.EMPTY_JSON_ARRAY);
         if (!watchers.isEmpty()) {
             throw new StorageException("volume " + volume + " is in use by the Ceph client "
                     + watchers.getJsonObject(0).getString("address")
@@ -167,8 +210,12 @@ public final class RbdDriver implements StorageDriver {
 
     /** Returns whether two storages lead to one image. Equal names can also belong to different clusters. */
     public boolean isSame(RbdImage one, RbdImage other) throws StorageException, InterruptedException {
-        return one.spec().equals(other.spec())
-                && Objects.equals(info(one).get("id"), info(other).get("id"));
+        return one.spec().equals(other.spec()) && id(one).equals(id(other));
+    }
+
+    private Optional<JsonValue> id(RbdImage image) throws StorageException, InterruptedException {
+        return queryIfPresent(image, "info", image.spec())
+                .map(info -> info.asJsonObject().get("id"));
     }
 
     /** The name of a linked clone begins with that of its base. */
@@ -189,23 +236,41 @@ public final class RbdDriver implements StorageDriver {
     }
 
     private List<String> names(StorageSettings storage) throws StorageException, InterruptedException {
-        return listing(storage).getValuesAs(JsonString::getString);
+        var listing = listing(storage);
+        if (listing.status() != 0) {
+            throw unreadablePool(storage, listing);
+        }
+        return listing.json().asJsonArray().getValuesAs(JsonString::getString);
     }
 
-    private JsonArray listing(StorageSettings storage, String... options)
-            throws StorageException, InterruptedException {
+    private Outcome listing(StorageSettings storage, String... options) throws StorageException, InterruptedException {
         var pool = clients.image(storage, "");
         var arguments = arguments(pool, "ls", "--format=json", "--pool", pool.pool(), "--namespace", pool.namespace());
         arguments.addAll(List.of(options));
         programs.require(RBD);
         try {
-            return programs.json(RBD, QUERY_TIMEOUT, arguments).asJsonArray();
+            return programs.attempt(RBD, QUERY_TIMEOUT, arguments);
         } catch (StorageException e) {
-            throw new StorageException(
-                    "cannot read the Ceph pool " + pool.pool() + " as client." + pool.user()
-                            + "; check the cluster, monhost and the keyring. " + e.getMessage(),
-                    e);
+            throw unreadablePool(pool, "check the cluster and monhost", e);
         }
+    }
+
+    /** The exit code of {@code rbd} is an error number. */
+    private StorageException unreadablePool(StorageSettings storage, Outcome listing) throws StorageException {
+        var remedy = switch (listing.status()) {
+            case MISSING -> "check that the pool and the namespace exist";
+            case NOT_PERMITTED -> "check the capabilities of that client";
+            case TIMED_OUT -> "check the cluster and monhost";
+            default -> "check the cluster, monhost and the keyring";
+        };
+        return unreadablePool(clients.image(storage, ""), remedy, listing.failure());
+    }
+
+    private static StorageException unreadablePool(RbdImage pool, String remedy, StorageException cause) {
+        return new StorageException(
+                "cannot read the Ceph pool " + pool.pool() + " as client." + pool.user() + "; " + remedy + ". "
+                        + cause.getMessage(),
+                cause);
     }
 
     private JsonObject info(RbdImage image) throws StorageException, InterruptedException {
@@ -213,9 +278,26 @@ public final class RbdDriver implements StorageDriver {
     }
 
     private JsonValue query(RbdImage client, String... command) throws StorageException, InterruptedException {
+        var outcome = attempt(client, command);
+        outcome.require();
+        return outcome.json();
+    }
+
+    /** Returns empty for an image that is partly deleted. Any other failure is thrown, because it says nothing about the image. */
+    private Optional<JsonValue> queryIfPresent(RbdImage image, String... command)
+            throws StorageException, InterruptedException {
+        var outcome = attempt(image, command);
+        if (outcome.status() == MISSING) {
+            return Optional.empty();
+        }
+        outcome.require();
+        return Optional.of(outcome.json());
+    }
+
+    private Outcome attempt(RbdImage client, String... command) throws StorageException, InterruptedException {
         var arguments = arguments(client, command);
         arguments.add("--format=json");
-        return programs.json(RBD, QUERY_TIMEOUT, arguments);
+        return programs.attempt(RBD, QUERY_TIMEOUT, arguments);
     }
 
     private void change(StorageLock lock, List<String> arguments) throws StorageException, InterruptedException {

@@ -40,6 +40,30 @@ public final class StorageTools {
         }
     }
 
+    /** The exit status and the output of a program. */
+    record Outcome(Program program, int status, String output, String errors) {
+        /** Returns the output, if the program has succeeded. */
+        String require() throws StorageException {
+            if (status != 0) {
+                throw failure();
+            }
+            return output;
+        }
+
+        StorageException failure() {
+            return StorageTools.failure(program, status, errors);
+        }
+
+        /** Parses the output, whatever the status. */
+        JsonValue json() throws StorageException {
+            try (var reader = JsonProvider.provider().createReader(new StringReader(output))) {
+                return reader.readValue();
+            } catch (JsonException e) {
+                throw new StorageException(program.name() + " printed invalid JSON: " + e.getMessage(), e);
+            }
+        }
+    }
+
     private final List<Path> directories;
 
     /** Searches the given directories. */
@@ -68,13 +92,24 @@ public final class StorageTools {
     /** Also passes environment variables, and a short text on standard input. */
     String run(Program program, Duration timeout, List<String> arguments, Map<String, String> environment, String input)
             throws StorageException, InterruptedException {
-        var call = prepare(program, arguments).environment(environment).input(input.getBytes(UTF_8));
+        return attempt(
+                        program,
+                        timeout,
+                        prepare(program, arguments).environment(environment).input(input.getBytes(UTF_8)))
+                .require();
+    }
+
+    /** Runs a program whose failure the caller interprets. */
+    Outcome attempt(Program program, Duration timeout, List<String> arguments)
+            throws StorageException, InterruptedException {
+        return attempt(program, timeout, prepare(program, arguments).input(new byte[0]));
+    }
+
+    private static Outcome attempt(Program program, Duration timeout, ProgramCall call)
+            throws StorageException, InterruptedException {
         try {
             var result = call.awaitKill(KILL_TIMEOUT).run(timeout);
-            if (result.status() != 0) {
-                throw failure(program, result.status(), result.errors());
-            }
-            return result.output();
+            return new Outcome(program, result.status(), result.output(), result.errors());
         } catch (ProgramTimeoutException e) {
             throw new StorageException(e.getMessage() + "; check the server or device");
         } catch (IOException e) {
@@ -98,11 +133,9 @@ public final class StorageTools {
     /** Returns the parsed output of a program that prints JSON. */
     JsonValue json(Program program, Duration timeout, List<String> arguments)
             throws StorageException, InterruptedException {
-        try (var reader = JsonProvider.provider().createReader(new StringReader(run(program, timeout, arguments)))) {
-            return reader.readValue();
-        } catch (JsonException e) {
-            throw new StorageException(program.name() + " printed invalid JSON: " + e.getMessage(), e);
-        }
+        var outcome = attempt(program, timeout, arguments);
+        outcome.require();
+        return outcome.json();
     }
 
     /** Runs a program without a timeout, and passes on its output as it arrives. After an interrupt, the program has exited. */

@@ -3,10 +3,12 @@ package org.quorate.storage.driver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +20,31 @@ import org.quorate.storage.Volume;
 
 /** Reads the volumes of a file storage. Blocks on a dead mount. */
 record VolumeFiles(StorageDirectory directory) {
-    /** Lists the volumes of the given content types. */
+    private static final System.Logger LOG = System.getLogger(VolumeFiles.class.getName());
+
+    /** Lists the volumes of the given content types. One that cannot be read does not hide the others. */
     List<ListedVolume> list(List<String> contents) throws IOException, StorageException {
+        var volumes = new ArrayList<ListedVolume>();
+        for (var name : names(contents, false)) {
+            try {
+                read(name, true).ifPresent(volumes::add);
+            } catch (IOException _) {
+                volumes.add(new ListedVolume(unreadable(name), Instant.EPOCH));
+            }
+        }
+        return volumes;
+    }
+
+    /** Lists the disks of all guests, and fails if any cannot be read. */
+    List<Volume> allDisks() throws IOException, StorageException {
+        var volumes = new ArrayList<Volume>();
+        for (var name : names(List.of(StorageDirectory.IMAGES), true)) {
+            read(name, true).map(ListedVolume::volume).ifPresent(volumes::add);
+        }
+        return volumes;
+    }
+
+    private List<String> names(List<String> contents, boolean complete) throws IOException, StorageException {
         var names = new ArrayList<String>();
         var types = contents.stream().map(content -> content.equals("rootdir") ? StorageDirectory.IMAGES : content);
         for (var content : types.distinct().toList()) {
@@ -31,17 +56,23 @@ record VolumeFiles(StorageDirectory directory) {
                 if (!content.equals(StorageDirectory.IMAGES)) {
                     names.add(content + "/" + child);
                 } else if (child.matches("[0-9]{1,9}")) {
-                    children(parent.get().resolve(child)).forEach(disk -> names.add(child + "/" + disk));
+                    try {
+                        children(parent.get().resolve(child)).forEach(disk -> names.add(child + "/" + disk));
+                    } catch (IOException e) {
+                        if (complete) {
+                            throw e;
+                        }
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "storage ''{0}'': cannot list the volumes of guest {1}: {2}",
+                                directory.storage().id(),
+                                child,
+                                e);
+                    }
                 }
             }
         }
-        var volumes = new ArrayList<ListedVolume>();
-        for (var name : names) {
-            if (directory.isValid(name)) {
-                read(name, true).ifPresent(volumes::add);
-            }
-        }
-        return volumes;
+        return names.stream().filter(directory::isValid).toList();
     }
 
     /** Returns whether the directory of any of the storage's content types has an entry. */
@@ -58,6 +89,22 @@ record VolumeFiles(StorageDirectory directory) {
     /** Describes a volume under the name that the caller used. */
     Optional<Volume> find(String name) throws IOException, StorageException {
         return read(name, false).map(ListedVolume::volume);
+    }
+
+    /** Also describes a file that exists but cannot be read. */
+    Optional<Volume> findEvenIfUnreadable(String name) throws IOException, StorageException {
+        try {
+            return find(name);
+        } catch (IOException e) {
+            if (!Files.exists(directory.path(name), LinkOption.NOFOLLOW_LINKS)) {
+                throw e; // The storage has failed, not the file.
+            }
+            return Optional.of(unreadable(name));
+        }
+    }
+
+    private Volume unreadable(String name) throws StorageException {
+        return Failures.unreadable(directory.storage(), name, directory.path(name), StorageDirectory.content(name));
     }
 
     /** Returns the file names in a directory, without those that this node's locale cannot represent. */

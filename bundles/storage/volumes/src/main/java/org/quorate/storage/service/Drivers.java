@@ -17,6 +17,7 @@ import org.quorate.storage.driver.LvmThinDriver;
 import org.quorate.storage.driver.RbdDriver;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.storage.service.StorageCalls.Limits;
+import org.quorate.tasks.Cancellation;
 
 /** Selects the driver of a storage, and calls it with a timeout. Thread safe. */
 final class Drivers {
@@ -103,6 +104,13 @@ final class Drivers {
     /** Performs a short operation on a path, which can be on a dead mount. */
     <T> T onPath(String path, Call<T> call) throws StorageException, InterruptedException {
         return calls.builtIn(new Limits(path, false, QUERY_TIMEOUT), call);
+    }
+
+    /** Reads a path for a long time. Stopping the caller's task ends the call. */
+    <T> T onPath(String path, Duration timeout, Call<T> call) throws StorageException, InterruptedException {
+        try (var _ = Cancellation.interruptible()) {
+            return calls.builtIn(new Limits(path, true, timeout), call);
+        }
     }
 
     /** Connects a storage, and throws unless it is present. An invalid or unknown volume name is not the storage's fault. */

@@ -286,7 +286,8 @@ public final class NodeStorage implements Volumes, Storages {
         var found = require(volume);
         return explained(
                 "cannot use the image " + volume,
-                () -> drivers.onPath(volume, () -> new DiskImages(programs).inspect(found)));
+                () -> drivers.onPath(
+                        volume, DiskImages.checkTimeout(found), () -> new DiskImages(programs).inspect(found)));
     }
 
     @Override

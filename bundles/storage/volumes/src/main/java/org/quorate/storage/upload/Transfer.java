@@ -6,10 +6,12 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.support.SpaceReserve;
@@ -25,7 +27,9 @@ record Transfer(InputStream body, MessageDigest digest, Optional<String> checksu
 
     void writeTo(Path file, Consumer<String> log) throws IOException {
         long total = 0;
-        try (var channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"));
+        try (var channel =
+                FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode)) {
             var out = new DigestOutputStream(Channels.newOutputStream(channel), digest);
             var reserve = SpaceReserve.of(file);
             var buffer = new byte[BUFFER_BYTES];

@@ -141,4 +141,12 @@ class DiskImagesTest {
         assertThat(shell("cd " + target.path() + listing)).isEqualTo(shell("cd " + source.path() + listing));
         assertThat(Files.getAttribute(target.path().resolve("b"), "user:mark")).isEqualTo(new byte[] {7});
     }
+
+    /** The check of this image takes longer than any query of a storage may. */
+    @Test
+    void theCheckOfALargeImageMayTakeItsTime() throws Exception {
+        shell("qemu-img create -f qcow2 large.qcow2 1T");
+        site.program("qemu-img", "[ $1 != check ] || sleep 21\nexec /usr/bin/qemu-img \"$@\"");
+        assertThat(node.inspect("local:import/large.qcow2").bytes()).isEqualTo(1L << 40);
+    }
 }

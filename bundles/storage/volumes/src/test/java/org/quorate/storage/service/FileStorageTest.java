@@ -3,6 +3,7 @@ package org.quorate.storage.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.storage.service.Site.allocate;
 import static org.quorate.storage.service.Site.status;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.storage.Volume;
 
@@ -216,5 +219,65 @@ class FileStorageTest {
             assertThat(disk.format()).isEqualTo(format);
             assertThat(disk.bytes()).isEqualTo(1 << 20).isGreaterThan(Files.size(disk.path()));
         }
+    }
+
+    @Test
+    void anUnreadableFileIsListedAndDeletedAndHarmsNoOther() throws Exception {
+        var good = allocate(node, "all", "base-100-disk-0.raw", "");
+        var loop = good.path().resolveSibling("vm-100-disk-1.qcow2");
+        Files.createSymbolicLink(loop, loop);
+        var directoryLoop = directory.resolve("all/images/101");
+        Files.createSymbolicLink(directoryLoop, directoryLoop);
+        var bad = "all:100/vm-100-disk-1.qcow2";
+
+        assertThat(node.list("all"))
+                .extracting(Volume::id, Volume::format)
+                .containsExactly(tuple(good.id(), "raw"), tuple(bad, "unreadable"));
+        assertThatThrownBy(() -> node.activate(bad)).hasMessageContaining("symbolic links");
+        Files.delete(directoryLoop);
+        assertThatThrownBy(() -> node.freeUnused(good.id()))
+                .as("it could be a linked clone")
+                .hasMessageContaining("vm-100-disk-1.qcow2");
+        node.freeUnused(bad);
+        assertThat(node.list("all")).containsExactly(good);
+    }
+
+    @Test
+    void otherUsersCannotEnterTheDirectoryOfAGuest() throws Exception {
+        var subvol = allocate(node, "all", "", "subvol").path();
+        var parent = directory.resolve("all/images/100");
+        assertThat(mode(parent)).endsWith("---");
+        Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(subvol, PosixFilePermissions.fromString("rwxr-xr-x"));
+        node.activate("all:100/subvol-100-disk-0.subvol");
+        assertThat(List.of(mode(parent), mode(subvol))).containsExactly("rwxr-x---", "rwxr-xr-x");
+    }
+
+    @Test
+    @Timeout(60)
+    void theOpenFilesOfAnEarlierReleaseAreClosed() throws Exception {
+        site.configure("dir: all\n\tpath @/all\n\tshared 1\n\tcontent rootdir,iso,import\n");
+        site.write("all/images/100/subvol-100-disk-0.subvol/etc/hostname", new byte[1]);
+        var elsewhere = site.write("elsewhere.raw", new byte[1]);
+        var upload = site.write("all/import/disk.raw", new byte[1]);
+        Files.createSymbolicLink(upload.resolveSibling("link.raw"), elsewhere);
+        var iso = site.write("all/template/iso/debian.iso", new byte[1]);
+        var guest = directory.resolve("all/images/100");
+        var subvol = guest.resolve("subvol-100-disk-0.subvol");
+        for (var path : List.of(elsewhere, upload, iso, guest, subvol)) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        status(node, "all");
+        for (var thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().equals("quorate-storage-modes")) {
+                thread.join();
+            }
+        }
+        assertThat(List.of(mode(guest), mode(upload))).containsOnly("rwxr-x---");
+        assertThat(List.of(mode(subvol), mode(iso), mode(elsewhere))).containsOnly("rwxr-xr-x");
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

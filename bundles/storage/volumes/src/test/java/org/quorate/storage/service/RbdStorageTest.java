@@ -3,6 +3,7 @@ package org.quorate.storage.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.storage.service.Site.allocate;
 import static org.quorate.storage.service.Site.run;
@@ -26,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.storage.StorageUsage;
+import org.quorate.storage.Volume;
 
 /** Uses a real Ceph cluster. {@code GuestMigrationTest} runs a VM on one. */
 @Tag("system")
@@ -113,6 +117,38 @@ class RbdStorageTest {
         node.free(disk.id());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rbd_header.", "rbd_id."})
+    void aHalfRemovedImageIsListedAndDeletedAndHarmsNoOther(String lost) throws Exception {
+        var good = allocate(node, "ceph", "", "");
+        var bad = allocate(node, "ceph", "", "");
+        site.files.put("nodes/n1/qemu-server/101.conf", "ide0: alias:vm-100-disk-1");
+        var id = rbd("info vms/vm-100-disk-1").replaceFirst("(?s).*\\sid: (\\w+).*", "$1");
+        run(
+                "rados",
+                "--conf",
+                home + "/ceph.conf",
+                "--pool",
+                "vms",
+                "rm",
+                lost + (lost.equals("rbd_id.") ? "vm-100-disk-1" : id));
+
+        assertThat(node.list("ceph"))
+                .extracting(Volume::id, Volume::format)
+                .containsExactly(tuple(good.id(), "raw"), tuple(bad.id(), "unreadable"));
+        assertThat(node.activate(good.id())).isEqualTo(good);
+        assertThatThrownBy(() -> node.activate(bad.id()))
+                .hasMessageContainingAll("vms/vm-100-disk-1", "partly deleted", "pvesm free")
+                .hasMessageNotContaining("keyring");
+        node.free(allocate(node, "ceph", "vm-100-cloudinit", "").id());
+        node.freeUnused(good.id());
+        assertThatThrownBy(() -> node.freeUnused(bad.id())).hasMessageContaining("used by guest 101");
+        site.files.remove("nodes/n1/qemu-server/101.conf");
+        node.freeUnused(bad.id());
+        assertThat(rbd("ls vms")).isEmpty();
+        node.free(allocate(node, "ceph", "vm-100-disk-1", "").id());
+    }
+
     @Test
     void aTemplateOfProxmoxOutlivesItsLinkedClone() throws Exception {
         var base = allocate(node, "ceph", "base-100-disk-0", "");
@@ -149,7 +185,9 @@ class RbdStorageTest {
     void aFailureIsNeverTakenForAMissingVolume() throws Exception {
         var disk = "ceph:vm-100-disk-0";
         site.configure(section("ceph").replace("vms", "missing"));
-        assertThatThrownBy(() -> node.find(disk)).hasMessageContaining("cannot read the Ceph pool missing");
+        assertThatThrownBy(() -> node.find(disk))
+                .hasMessageContaining("cannot read the Ceph pool missing")
+                .hasMessageNotContaining("keyring");
         site.configure(section("ceph").replace("guests", "other"));
         assertThatThrownBy(() -> node.find(disk)).hasMessageContaining("no valid key for client.other");
         site.configure(section("ceph"));
