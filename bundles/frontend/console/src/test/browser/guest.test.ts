@@ -196,6 +196,20 @@ test('an upload shows its progress and is cancelled; a container is created from
   await tab.inspect('container hardware');
 });
 
+test('a task of another node is stopped from its log', async () => {
+  const node = cluster.node('n2');
+  await node.shell('qm:create 340 --memory 32 --kvm 0; qm:start 340');
+  onTestFinished(async () => void (await node.shell('qm:stop 340; qm:destroy 340')));
+  const tab = await openConsole('guest/340');
+  await tab.button('Shut down').click();
+  await tab.submit();
+  await tab.button('Stop the task', tab.dialog).waitFor();
+  await tab.inspect('running task');
+  await tab.button('Stop the task', tab.dialog).click();
+  await tab.sees('The task was stopped by root@pam.', tab.dialog);
+  expect(await node.shell('qm:status 340')).toContain('running');
+});
+
 test('a Windows VM gets further devices and options', async () => {
   await addBridge();
   const tab = await openConsole('node/n1/summary');

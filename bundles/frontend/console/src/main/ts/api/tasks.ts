@@ -46,6 +46,11 @@ export function nodeOfTask(upid: string): string {
   return upid.split(':')[1] ?? '';
 }
 
+/** Returns the user who has stopped a task, from its exit status. */
+export function stopperOf(exit: string | undefined): string | undefined {
+  return /^stopped by (\S+)$/.exec(exit ?? '')?.[1];
+}
+
 /** Names what a task does, such as "Migrate VM 100". */
 export function describeTask({ type, id }: Pick<Task, 'type' | 'id'>): string {
   if (Object.hasOwn(NAMES, type)) {

@@ -29,7 +29,7 @@ export function toneOf(status: string): Tone {
   if (['online', 'running', 'available'].includes(status)) {
     return 'good';
   }
-  if (status === 'offline') {
+  if (['offline', 'io-error', 'internal-error', 'guest-panicked', 'watchdog'].includes(status)) {
     return 'bad';
   }
   return ['stopped', 'template', 'unknown'].includes(status) ? 'quiet' : 'warn';

@@ -3,8 +3,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ApiError, route } from '../api/http';
 import { refreshAll } from '../api/query';
 import type { Reply } from '../api/routes';
-import { get } from '../api/session';
-import { nodeOfTask, progressOf } from '../api/tasks';
+import { get, send } from '../api/session';
+import { nodeOfTask, progressOf, stopperOf } from '../api/tasks';
 import { Notice, Status } from './Status';
 
 const POLL_MS = 700;
@@ -57,6 +57,32 @@ function useTask(upid: string): TaskState {
   return state;
 }
 
+/** Asks the node to stop a task, and shows a refusal in place. */
+function StopButton({ upid }: { upid: string }): VNode {
+  const [stopping, setStopping] = useState(false);
+  const [refusal, setRefusal] = useState('');
+  const stop = async () => {
+    setStopping(true);
+    setRefusal('');
+    try {
+      await send({ method: 'DELETE', path: route`nodes/${nodeOfTask(upid)}/tasks/${upid}` });
+    } catch (thrown) {
+      setStopping(false);
+      setRefusal(ApiError.of(thrown).message);
+    }
+  };
+  return (
+    <>
+      <p>
+        <button type="button" class="danger" aria-disabled={stopping} onClick={stopping ? undefined : () => void stop()}>
+          {stopping ? 'Stopping the task…' : 'Stop the task'}
+        </button>
+      </p>
+      {refusal && <Notice tone="warn">The task was not stopped: {refusal}</Notice>}
+    </>
+  );
+}
+
 /** The progress, the log and the result of a task. */
 export function TaskLog({ upid, onFailure }: { upid: string; onFailure?: () => void }): VNode {
   const { lines, exit, error } = useTask(upid);
@@ -73,12 +99,14 @@ export function TaskLog({ upid, onFailure }: { upid: string; onFailure?: () => v
     }
   }, [lines.length]);
   const progress = progressOf(lines);
+  const stopper = stopperOf(exit);
   return (
     <>
       <div role="status">
         {exit === undefined && <Status tone="info">The task is running. It continues if you close this dialog.</Status>}
         {exit === 'OK' && <Status tone="good">The task succeeded.</Status>}
-        {exit !== undefined && exit !== 'OK' && (
+        {stopper && <Status tone="warn">The task was stopped by {stopper}.</Status>}
+        {exit !== undefined && exit !== 'OK' && !stopper && (
           <Status tone={exit.startsWith('WARNINGS') ? 'warn' : 'bad'}>
             {exit.startsWith('WARNINGS') ? 'The task ended with warnings.' : `The task failed: ${exit}`}
           </Status>
@@ -101,6 +129,7 @@ export function TaskLog({ upid, onFailure }: { upid: string; onFailure?: () => v
       >
         {lines.join('\n')}
       </pre>
+      {exit === undefined && <StopButton upid={upid} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useQuery } from '../../api/query';
-import { describeTask, type Task } from '../../api/tasks';
+import { describeTask, stopperOf, type Task } from '../../api/tasks';
 import { Dialog, openDialog } from '../../ui/Dialog';
 import { Buttons, Loaded } from '../../ui/Layout';
 import { Status } from '../../ui/Status';
@@ -47,7 +47,9 @@ const COLUMNS: Column<Task>[] = [
       endtime === undefined ? (
         <Status tone="info">running</Status>
       ) : (
-        <Status tone={status === 'OK' ? 'good' : status.startsWith('WARNINGS') ? 'warn' : 'bad'}>{status}</Status>
+        <Status tone={status === 'OK' ? 'good' : status.startsWith('WARNINGS') || stopperOf(status) ? 'warn' : 'bad'}>
+          {status}
+        </Status>
       ),
   },
 ];

@@ -99,9 +99,11 @@ export function GuestActions({ guest }: { guest: GuestResource }): VNode {
   const stopped = guest.status === 'stopped';
   const verbs: (keyof typeof POWER)[] = stopped
     ? ['start']
-    : guest.status === 'paused'
+    : ['paused', 'suspended', 'prelaunch', 'io-error', 'watchdog'].includes(guest.status)
       ? ['resume', 'stop']
-      : ['shutdown', 'reboot', 'stop'];
+      : ['internal-error', 'guest-panicked'].includes(guest.status)
+        ? ['stop']
+        : ['shutdown', 'reboot', 'stop'];
   return (
     <>
       {!guest.template && verbs.map((verb) => <Power key={verb} guest={guest} verb={verb} />)}

@@ -17,6 +17,14 @@ const CHARTS: HistoryChart[] = [
   { title: 'Disk I/O', format: rate, columns: { diskread: 'Read', diskwrite: 'Written' } },
 ];
 
+const HALTS: Record<string, string> = {
+  'io-error':
+    'The VM has halted, because a disk is full or has failed. It continues by itself when a full storage has space again; after another repair, resume it. Stopping it loses the pending writes.',
+  'internal-error': 'The VM has halted, because the hypervisor cannot execute it. Stop it, and start it again.',
+  'guest-panicked': 'The VM has halted, because its kernel has panicked. Stop it, and start it again.',
+  watchdog: 'The VM has halted, because its watchdog has expired.',
+};
+
 export default function GuestSummary({ guest }: { guest: GuestResource }): VNode {
   const known = guest.status !== 'unknown';
   const active = known && guest.status !== 'stopped';
@@ -29,6 +37,7 @@ export default function GuestSummary({ guest }: { guest: GuestResource }): VNode
     <>
       <Section title="Status">
         {!known && <Notice tone="warn">{guest.node} reports no status for this guest. The node may be offline.</Notice>}
+        {Object.hasOwn(HALTS, guest.status) && <Notice tone="bad">{HALTS[guest.status]}</Notice>}
         {guest.lock && <Notice tone="info">The guest is locked ({guest.lock}), so most actions are refused.</Notice>}
         <Columns>
           <Facts

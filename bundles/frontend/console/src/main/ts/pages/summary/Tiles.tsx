@@ -63,7 +63,8 @@ export function Tiles({ connections, quorum }: { connections: Connection[]; quor
       {!belowProxmox && (
         <>
           <Tile title="Guests" page="resources" value={guests.running} of={guests.all} unit="running">
-            {guests.stopped.toLocaleString('en')} stopped{other > 0 && `, ${other.toLocaleString('en')} paused or unknown`}
+            {guests.stopped.toLocaleString('en')} stopped
+            {other > 0 && `, ${other.toLocaleString('en')} paused, halted or unknown`}
           </Tile>
           <Tile title="Storage" page="resources" value={storage.available} of={storage.all} unit="available">
             {storage.size > 0 && <Usage share={shareOf(storage.used, storage.size)} total={storage.size} />}

@@ -25,7 +25,7 @@ final class Incidents {
 
     private final Map<String, Incident> open = new LinkedHashMap<>();
 
-    /** The latest time of each recurring fact, by its headline. There are at most two for a node. */
+    /** The latest time of each recurring fact, by its headline. There are at most two for a node, and a few for a guest. */
     private final Map<String, Long> recurring = new TreeMap<>();
 
     /** The services that were still starting when their incident was reported. */

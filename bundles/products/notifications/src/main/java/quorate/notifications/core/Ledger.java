@@ -22,8 +22,14 @@ import org.quorate.health.ClusterFinding;
  */
 public final class Ledger {
     /** The types of the events that {@link #receive} needs. */
-    public static final Set<String> EVENTS =
-            Set.of("backup", "fence", "ha", "service", EventTypes.MEMBER_QUARANTINED, Trigger.REPLICATION_FAILED);
+    public static final Set<String> EVENTS = Set.of(
+            "backup",
+            "fence",
+            "ha",
+            "service",
+            EventTypes.MEMBER_QUARANTINED,
+            Trigger.REPLICATION_FAILED,
+            Trigger.GUEST_HALTED);
 
     /** Keeps the ledger well below the size limit of a file. */
     private static final int MAX_QUEUED_CHARS = 150_000;

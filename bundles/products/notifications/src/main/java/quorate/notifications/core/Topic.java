@@ -15,7 +15,7 @@ import org.quorate.events.Severity;
 public record Topic(String type, Severity severity, String hostname, String job) {
     /** The types that matchers see. */
     public static final List<String> TYPES =
-            List.of("failover", "fencing", "health", "quarantine", "quorum", "replication", "vzdump");
+            List.of("failover", "fencing", "guest", "health", "quarantine", "quorum", "replication", "vzdump");
 
     /** Returns the fields that have a value, under the names that Proxmox VE uses. */
     public Map<String, String> fields() {

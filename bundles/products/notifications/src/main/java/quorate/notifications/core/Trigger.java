@@ -17,6 +17,8 @@ import org.quorate.events.Severity;
 record Trigger(String subject, String headline, String statement, Topic topic, boolean recurring) {
     static final String REPLICATION_FAILED = "replication.failed";
 
+    static final String GUEST_HALTED = "guest.halted";
+
     private static final int MAX_REASON_CHARS = 300;
 
     /** Returns null for an event that is not reported on its own. */
@@ -55,6 +57,13 @@ record Trigger(String subject, String headline, String statement, Topic topic, b
                         false);
             case "backup.failed" -> backup(event, "failed", Severity.ERROR);
             case "backup.unpruned" -> backup(event, "could not prune", Severity.WARNING);
+            case GUEST_HALTED ->
+                new Trigger(
+                        "guests of " + event.node(),
+                        "guest " + what.text("guest") + " has halted (" + what.text("state") + ")",
+                        what.message() + ".\nRemedy" + reason(what),
+                        new Topic("guest", Severity.ERROR, event.node(), ""),
+                        true);
             default -> null;
         };
     }

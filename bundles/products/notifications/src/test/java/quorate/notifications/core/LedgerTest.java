@@ -267,6 +267,20 @@ class LedgerTest {
     }
 
     @Test
+    void aGuestThatKeepsHaltingIsReportedOnce() {
+        var halted =
+                what("guest.halted", "state", "io-error").with("guest", 100).withReason("delete files");
+        record(halted);
+        assertThat(run(100)).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("guest 100 has halted (io-error)");
+            assertThat(message.text()).contains("Remedy: delete files");
+            assertThat(message.topics()).extracting(Topic::type).containsExactly("guest");
+        });
+        record(halted);
+        assertThat(run(100)).isEmpty();
+    }
+
+    @Test
     void manyFailedJobsAreOneMessageOfBoundedSize() {
         IntStream.range(100, 600)
                 .forEach(guest ->

@@ -114,6 +114,21 @@ public interface GuestRuntime {
                 GuestException.Kind.UNSUPPORTED, "guest " + id + ": this type of guest cannot be suspended");
     }
 
+    /** Returns the disks that have halted a guest in the state {@code io-error}. Must return within five seconds. The default has none. */
+    default List<BlockedDisk> blockedDisks(long id) throws GuestException, InterruptedException {
+        return List.of();
+    }
+
+    /**
+     * Lets a guest continue if lack of space is the only reason why it does not execute. A guest that was {@linkplain #pause paused}, before or
+     * after the error, stays as it is. May overlap with a backup or a replication run.
+     *
+     * @return whether the guest was resumed; the default is false
+     */
+    default boolean retryWrites(long id) throws GuestException, InterruptedException {
+        return false;
+    }
+
     /** Resets a running guest without a shutdown. */
     default void reset(long id) throws GuestException, InterruptedException {
         throw new GuestException(

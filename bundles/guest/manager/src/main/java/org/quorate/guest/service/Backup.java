@@ -76,6 +76,7 @@ final class Backup {
             reason = guest + ": " + host.reservations().cancellation(e).getMessage();
         }
         log.accept("failed: " + reason);
+        Cancellation.check(); // A stop can surface as an I/O error, which is no failure to notify.
         return new BackupResult.Failed(guest, reason);
     }
 

@@ -15,6 +15,7 @@ import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
+import org.quorate.spi.guest.BlockedDisk;
 import org.quorate.spi.guest.GuestRuntime;
 
 /** Calls a runtime with a deadline for each method, and reports the plugin's faults as failures of the operation. */
@@ -80,6 +81,14 @@ record ContainedRuntime(GuestRuntime plugin) {
 
     void pause(long id, boolean paused) throws GuestException, InterruptedException {
         run("pause", CHANGE, () -> plugin.pause(id, paused));
+    }
+
+    List<BlockedDisk> blockedDisks(long id) throws GuestException, InterruptedException {
+        return call("blockedDisks", QUERY, () -> List.copyOf(plugin.blockedDisks(id)));
+    }
+
+    boolean retryWrites(long id) throws GuestException, InterruptedException {
+        return call("retryWrites", QUERY, () -> plugin.retryWrites(id));
     }
 
     void reset(long id) throws GuestException, InterruptedException {

@@ -9,7 +9,7 @@ import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.spi.health.HealthCheck;
 
-/** Reports guests that this node cannot run, and processes whose guest belongs to another node. */
+/** Reports guests that this node cannot run, guests that have halted, and processes whose guest belongs to another node. */
 @Component(property = HealthCheck.NAME + "=guests")
 @OnDemand(Subsystem.GUESTS)
 public final class GuestCheck implements HealthCheck {

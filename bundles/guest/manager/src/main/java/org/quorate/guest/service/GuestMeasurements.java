@@ -72,7 +72,9 @@ final class GuestMeasurements {
         Function<String, String> counter =
                 name -> counters.containsKey(name) ? String.valueOf(counters.get(name)) : UNKNOWN;
         var name = file.config().name().orElse(guest.isVm() ? "VM " + guest.id() : "CT" + guest.id());
-        var state = activity.map(process -> process.state().equals("paused") ? "paused" : "running");
+        // Readers take "unknown" for a node that is offline. A process that does not respond still exists.
+        var state = activity.map(GuestActivity::state)
+                .map(text -> text.matches("(?!unknown$|stopped$)[a-z][a-z-]{0,31}") ? text : "running");
         return String.join(
                 ":",
                 activity.isPresent() || foreign ? counter.apply("uptime") : "0",

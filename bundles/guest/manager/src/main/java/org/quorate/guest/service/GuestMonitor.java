@@ -25,6 +25,7 @@ final class GuestMonitor {
     private final GuestHost host;
     private final GuestMeasurements measurements;
     private final Executor cleaner;
+    private final HaltedGuests halted;
 
     /** The guests that were running when they were last polled or released. */
     private final Set<GuestId> running = new HashSet<>();
@@ -34,7 +35,8 @@ final class GuestMonitor {
     private volatile List<Finding> findings = List.of();
 
     /** Takes an executor for cleanups, which can block on storage. */
-    GuestMonitor(GuestHost host, GuestMeasurements measurements, Executor cleaner) {
+    GuestMonitor(GuestHost host, GuestMeasurements measurements, HaltedGuests halted, Executor cleaner) {
+        this.halted = halted;
         this.host = host;
         this.measurements = measurements;
         this.cleaner = cleaner;
@@ -110,10 +112,11 @@ final class GuestMonitor {
         for (int i = 0; i < ordered.size(); i++) {
             var guest = ordered.get(i);
             var activity = activities.get(i);
-            if (observe(guest, activity, recorded, published)
-                            .filter(GuestFile::isClaim)
-                            .isPresent()
-                    && isAbandoned(guest)) {
+            var file = observe(guest, activity, recorded, published);
+            if (file.isPresent() && activity.isPresent()) {
+                halted.observe(file.get(), activity.get()).ifPresent(found::add);
+            }
+            if (file.filter(GuestFile::isClaim).isPresent() && isAbandoned(guest)) {
                 found.add(Finding.ofNode(
                         Severity.WARNING,
                         guest + " is incomplete, because its creation was interrupted",

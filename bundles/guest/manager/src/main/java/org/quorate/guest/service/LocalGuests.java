@@ -28,6 +28,10 @@ import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.status.ClusterStatus;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.StorageStatus;
+import org.quorate.storage.StorageUsage;
+import org.quorate.storage.Storages;
 import org.quorate.storage.Volumes;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -85,6 +89,7 @@ public final class LocalGuests implements GuestControl {
         monitor = new GuestMonitor(
                 host,
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
+                new HaltedGuests(host, this::usage, InstantSource.system()),
                 job -> Thread.ofVirtual().name("quorate-guest-cleanup").start(Supervised.logged(job)));
         var strays = new StrayGuests(host, strayTimer);
         watch = tree.watch("nodes", strays::changed);
@@ -107,6 +112,15 @@ public final class LocalGuests implements GuestControl {
 
     List<Finding> findings() {
         return monitor.findings();
+    }
+
+    private Optional<StorageUsage> usage(String storage) throws StorageException, InterruptedException {
+        var storages = demands.find(Storages.class);
+        return storages.isEmpty()
+                ? Optional.empty()
+                : storages.get().status(storage::equals, false).stream()
+                        .findFirst()
+                        .flatMap(StorageStatus::usage);
     }
 
     private void changed(GuestId guest) {

@@ -141,6 +141,7 @@ final class Reconfiguration {
                 throw e;
             }
             changes.forEach(log);
+            reportPending(written, running, log);
             host.record(guest, "configured", Severity.INFO, guest + " was configured: " + String.join(", ", keys()));
             edit.deleteDiscarded(written, log);
         }
@@ -272,6 +273,16 @@ final class Reconfiguration {
         }
         if (!running) {
             edit.applyPending();
+        }
+    }
+
+    /** Goes by the written file, so that earlier changes are included, and those that a stopped guest cannot take. */
+    private void reportPending(GuestFile written, boolean running, Consumer<String> log) {
+        var pending = new TreeSet<>(written.config().pending().keySet());
+        pending.addAll(written.config().pendingDeletions().keySet());
+        if (!pending.isEmpty()) {
+            log.accept("pending: " + String.join(", ", pending)
+                    + (running ? "; apply with " + guest.command("reboot") : "; see " + guest.command("pending")));
         }
     }
 

@@ -247,9 +247,13 @@ final class ReservedGuest implements GuestHandle {
             cleanUp(log);
             return;
         }
-        boolean paused = activity.get().state().equals("paused");
+        var state = activity.get().state();
+        boolean paused = state.equals("paused") || HaltedGuests.STATES.contains(state);
         if (paused && !force) {
-            throw new GuestException(Kind.CONFLICT, guest + " is paused and cannot shut down; resume or stop it");
+            throw new GuestException(
+                    Kind.CONFLICT,
+                    guest + (state.equals("paused") ? " is paused" : " has halted (" + state + ")")
+                            + " and cannot shut down; resume or stop it");
         }
         runHook("pre-stop", log);
         boolean orderly;

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestConsole;
 import org.quorate.guest.GuestSpec;
+import org.quorate.spi.guest.BlockedDisk;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.storage.Volume;
 
@@ -24,6 +25,8 @@ final class FakeRuntime implements GuestRuntime {
     final CountDownLatch shuttingDown = new CountDownLatch(1);
     volatile Optional<String> unavailable = Optional.empty();
     volatile Map<String, String> credentials = Map.of();
+    volatile String state = "running";
+    volatile List<BlockedDisk> blocked = List.of();
     volatile boolean ignoresShutdown;
     volatile boolean blocksInShutdown;
 
@@ -48,7 +51,7 @@ final class FakeRuntime implements GuestRuntime {
     @Override
     public Optional<GuestActivity> activity(long id) {
         return Optional.ofNullable(guests.get(id))
-                .map(_ -> new GuestActivity(id, "running", Map.of("uptime", 7L, "mem", 9L)));
+                .map(_ -> new GuestActivity(id, state, Map.of("uptime", 7L, "mem", 9L)));
     }
 
     @Override
@@ -108,5 +111,15 @@ final class FakeRuntime implements GuestRuntime {
     @Override
     public void adoptLayout(GuestSpec guest, String layout) {
         layouts.put(guest.id(), layout);
+    }
+
+    @Override
+    public List<BlockedDisk> blockedDisks(long id) {
+        return blocked;
+    }
+
+    @Override
+    public boolean retryWrites(long id) {
+        return calls.add("retry " + id);
     }
 }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.health.Finding;
 import org.quorate.status.ClusterStatus;
 
@@ -32,7 +34,34 @@ class GuestMonitorTest {
             return new TreeMap<>(published);
         });
         var clock = InstantSource.fixed(Instant.ofEpochSecond(5));
-        monitor = new GuestMonitor(node.host, new GuestMeasurements(() -> Optional.of(status), clock), Runnable::run);
+        monitor = new GuestMonitor(
+                node.host,
+                new GuestMeasurements(() -> Optional.of(status), clock),
+                new HaltedGuests(node.host, _ -> Optional.empty(), clock),
+                Runnable::run);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "io-error, io-error, 1",
+        "internal-error, internal-error, 1",
+        "guest-panicked, guest-panicked, 1",
+        "watchdog, watchdog, 1",
+        "paused, paused, 0",
+        "suspended, suspended, 0",
+        "prelaunch, prelaunch, 0",
+        "unknown, running, 0",
+        "a:b, running, 0"
+    })
+    void publishesEveryStateAndReportsTheFaults(String state, String shown, int findings) throws Exception {
+        node.power(100, "start");
+        node.runtime.state = state;
+        monitor.pollAll();
+        assertThat(published.get("pve-vm-9.0/100")).startsWith("7:a_b:" + shown + ":0:");
+        assertThat(monitor.findings())
+                .hasSize(findings)
+                .allMatch(finding -> finding.message().startsWith("VM 100 has halted (" + state));
+        assertThat(node.runtime.calls).doesNotContain("retry 100");
     }
 
     @Test

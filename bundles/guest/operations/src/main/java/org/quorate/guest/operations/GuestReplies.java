@@ -17,12 +17,13 @@ public final class GuestReplies {
 
     private GuestReplies() {}
 
-    /** An entry of a node's guest list. */
+    /** An entry of a node's guest list. {@code status} is running or stopped; only a virtual machine has QEMU's state in {@code qmpstatus}. */
     public record Summary(
             long vmid,
             String type,
             String name,
             String status,
+            Optional<String> qmpstatus,
             Optional<Boolean> template,
             Optional<String> lock,
             Optional<String> tags,
@@ -44,8 +45,8 @@ public final class GuestReplies {
             Map<String, Object> metrics)
             implements Reply {}
 
-    /** The status of one guest. Only a virtual machine has {@code qmpstatus}. */
-    public record Status(@Inline Summary guest, Optional<String> qmpstatus, Ha ha) implements Reply {}
+    /** The status of one guest.  */
+    public record Status(@Inline Summary guest, Ha ha) implements Reply {}
 
     /** Whether a guest is an HA resource, and its state in the HA manager. */
     public record Ha(boolean managed, Optional<String> state) implements Reply {}

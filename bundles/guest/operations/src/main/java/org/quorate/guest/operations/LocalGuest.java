@@ -56,6 +56,7 @@ public record LocalGuest(
                 guest.type(),
                 name(),
                 isRunning() ? RUNNING : STOPPED,
+                Optional.of(state).filter(_ -> GuestType.of(guest.type()) == GuestType.QEMU),
                 guest.template(),
                 guest.lock(),
                 guest.tags(),

@@ -70,9 +70,7 @@ record LocalGuests(
                         .find(type.haId(local.guest().id())))
                 .isPresent();
         return new GuestReplies.Status(
-                local.summary(),
-                type == GuestType.QEMU ? Optional.of(local.state()) : Optional.empty(),
-                new GuestReplies.Ha(managed, local.guest().haState()));
+                local.summary(), new GuestReplies.Ha(managed, local.guest().haState()));
     }
 
     /** Returns a guest's configuration, or refuses the call if this node has none. */

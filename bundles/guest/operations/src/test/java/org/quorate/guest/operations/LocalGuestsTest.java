@@ -103,7 +103,7 @@ class LocalGuestsTest {
     @Test
     void withoutTheGuestServiceThePublishedStatusApplies() throws Exception {
         var status = status(guests("n1", "paused", Map.of("mem", 5L)));
-        assertThat(status.qmpstatus()).contains("paused");
+        assertThat(status.guest().qmpstatus()).contains("paused");
         assertThat(status.guest().status()).isEqualTo("running");
         assertThat(status.guest().metrics()).containsEntry("mem", 5L);
     }
@@ -112,7 +112,7 @@ class LocalGuestsTest {
     void theGuestServiceOverridesAnOutdatedStatus() throws Exception {
         service = fake(Guests.class, (_, _, _) -> Optional.of(new GuestActivity(7, "paused", Map.of("mem", 9L))));
         var paused = status(guests("n1", "stopped", Map.of("mem", 5L, "cpu", 0.5)));
-        assertThat(paused.qmpstatus()).contains("paused");
+        assertThat(paused.guest().qmpstatus()).contains("paused");
         assertThat(paused.guest().status()).isEqualTo("running");
         assertThat(paused.guest().metrics()).containsAllEntriesOf(Map.of("pid", 7L, "mem", 9L, "cpu", 0.5, "disk", 0L));
 
@@ -127,8 +127,9 @@ class LocalGuestsTest {
         service = fake(Guests.class, (_, _, _) -> Optional.empty());
         write("run/qemu-server/100.pid", "7\n");
         write("proc/7/cmdline", String.join("\0", "kvm", "-id", "100", ""));
-        assertThat(status(guests("n1", "stopped", Map.of())).qmpstatus()).contains("running");
-        assertThat(status(guests("n1", "paused", Map.of())).qmpstatus()).contains("paused");
+        assertThat(status(guests("n1", "stopped", Map.of())).guest().qmpstatus())
+                .contains("running");
+        assertThat(status(guests("n1", "paused", Map.of())).guest().qmpstatus()).contains("paused");
     }
 
     @ParameterizedTest

@@ -67,6 +67,11 @@ public record MachineFiles(Path directory) {
         return directory.resolve("frozen");
     }
 
+    /** Returns the file that exists from a pause to the next resume. QEMU does not record the pause of a VM that it has halted. */
+    Path held() {
+        return directory.resolve("held");
+    }
+
     /** Returns the end of QEMU's error messages; empty text if there are none. */
     public String lastMessages() {
         try (var input = Files.newInputStream(log())) {

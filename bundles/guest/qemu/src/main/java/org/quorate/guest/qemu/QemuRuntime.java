@@ -26,6 +26,7 @@ import org.quorate.guest.qemu.config.Tpm;
 import org.quorate.guest.qemu.config.VmConfig;
 import org.quorate.guest.qemu.replication.Exports;
 import org.quorate.guest.qemu.replication.Overlays;
+import org.quorate.spi.guest.BlockedDisk;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.tree.TreeException;
 
@@ -208,9 +209,33 @@ public final class QemuRuntime implements GuestRuntime {
                 throw new GuestException(
                         Kind.CONFLICT, "VM " + id + " is in the state " + state + "; wait for its migration to end");
             }
+            var held = machines.files(id).held();
+            if (!paused) {
+                Files.deleteIfExists(held);
+            } else if (!Files.exists(held)) {
+                Files.createFile(held);
+            }
             qmp.execute(paused ? "stop" : state.equals("suspended") ? "system_wakeup" : "cont");
         } catch (IOException e) {
             throw Machines.failed(id, paused ? "cannot suspend" : "cannot resume", e);
+        }
+    }
+
+    @Override
+    public List<BlockedDisk> blockedDisks(long id) throws GuestException, InterruptedException {
+        try {
+            return new DiskErrors(machines.files(id)).blocked();
+        } catch (IOException e) {
+            throw Machines.failed(id, "cannot query its disks", e);
+        }
+    }
+
+    @Override
+    public boolean retryWrites(long id) throws GuestException, InterruptedException {
+        try {
+            return new DiskErrors(machines.files(id)).retry();
+        } catch (IOException e) {
+            throw Machines.failed(id, "cannot resume", e);
         }
     }
 

@@ -4,17 +4,23 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.access.RootCaller;
+import org.quorate.ha.HaService;
 import org.quorate.ha.HaStatus;
+import org.quorate.ha.ServiceState;
 import org.quorate.ha.ServiceType;
+import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.NodeFeatures;
+import org.quorate.pve.formats.GuestType;
 import org.quorate.quorum.Quorum;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
@@ -56,7 +62,31 @@ public final class HaStatusOperations extends HaProvider implements OperationPro
     @Command(value = "ha-manager status", view = "lines")
     @Allowed(AUDIT)
     public HaStatus status(@Field("also print the table of 'quorate ha status'") boolean verbose) {
-        return ha().status();
+        return withGuestStates(ha().status());
+    }
+
+    /** HA does not restart a guest that has a process but does not execute, so the service alone would look healthy. */
+    private HaStatus withGuestStates(HaStatus status) {
+        var idle = new HashMap<String, String>();
+        if (status.services().stream().anyMatch(service -> service.id().matches("(vm|ct):.*"))) {
+            demands.find(Inventory.class).stream()
+                    .flatMap(inventory -> inventory.guests(new RootCaller()).stream())
+                    .filter(guest -> !Set.of("running", "stopped", "unknown").contains(guest.status()))
+                    .forEach(guest -> idle.put(
+                            GuestType.of(guest.type()).haId(guest.id()),
+                            "the guest does not execute: its state is " + guest.status()));
+        }
+        var services = status.services().stream()
+                .map(service -> service.state() == ServiceState.STARTED && idle.containsKey(service.id())
+                        ? new HaService(
+                                service.id(),
+                                service.state(),
+                                service.node(),
+                                service.requested(),
+                                idle.get(service.id()) + (service.problem().isEmpty() ? "" : "; " + service.problem()))
+                        : service)
+                .toList();
+        return new HaStatus(status.master(), status.nodes(), services, status.problem());
     }
 
     @Operation("Describe the service types of this node and their options.")
