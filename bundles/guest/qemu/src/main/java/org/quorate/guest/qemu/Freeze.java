@@ -1,13 +1,8 @@
 package org.quorate.guest.qemu;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * thaws them if the node dies, stalls or fails to thaw. Not thread safe; the caller has reserved the VM.
  */
 public final class Freeze implements AutoCloseable {
-    private static final Program PERL = new Program("perl", "perl-base");
-
     private final MachineFiles files;
     private final Consumer<String> log;
     private @Nullable Process guard;
@@ -62,25 +55,7 @@ public final class Freeze implements AutoCloseable {
     }
 
     private static Process startGuard(MachineFiles files) throws IOException {
-        String script;
-        try (var input = Objects.requireNonNull(Freeze.class.getResourceAsStream("thaw.pl"))) {
-            script = new String(input.readAllBytes(), UTF_8);
-        }
-        var process = PERL.prepare(List.of(
-                        "-e", script, files.agent().toString(), files.frozen().toString()))
-                .input(Redirect.PIPE)
-                .inScope("thaw", "machine.slice")
-                .start();
-        try (var output = process.getInputStream()) {
-            if (output.read() != '\n') {
-                throw new IOException("perl cannot run the guard that thaws them; check the package perl-base");
-            }
-            Files.writeString(files.frozen(), "");
-            return process;
-        } catch (IOException e) {
-            process.destroyForcibly();
-            throw e;
-        }
+        return Guard.start("thaw", files.frozen(), files.agent());
     }
 
     /** Thaws the guest, or leaves that to the guard. */

@@ -72,6 +72,11 @@ public record MachineFiles(Path directory) {
         return directory.resolve("held");
     }
 
+    /** Returns the file that exists while a snapshot may have paused the VM. */
+    Path paused() {
+        return directory.resolve("paused");
+    }
+
     /** Returns the end of QEMU's error messages; empty text if there are none. */
     public String lastMessages() {
         try (var input = Files.newInputStream(log())) {

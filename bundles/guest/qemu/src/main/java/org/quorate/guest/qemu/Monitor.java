@@ -6,6 +6,6 @@ public enum Monitor {
     CONTROL,
     /** Reserved for a migration. */
     MIGRATION,
-    /** Reserved for storage replication. */
+    /** Reserved for the snapshot of a replication run or a backup. */
     REPLICATION
 }

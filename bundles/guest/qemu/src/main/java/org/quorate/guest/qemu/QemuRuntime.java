@@ -121,7 +121,7 @@ public final class QemuRuntime implements GuestRuntime {
             return;
         }
         try (var qmp = machines.monitor(guest.id())) {
-            // A snapshot for replication would block the change. Its run fails, and is repeated.
+            // A snapshot would block the change. Its replication run or backup fails.
             Overlays.remove(qmp);
             Exports.activateDisks(qmp, machines.files(guest.id()));
             qmp.execute("block_resize", Map.of("node-name", Machines.blockNode(key), "size", bytes));

@@ -19,7 +19,9 @@ enum BusyGuest {
     /** Also changes each page of another 512 KiB. */
     MORE_MEMORY("b80010" + "8ec02666ff060000" + "0500013d009075f0" + "ebdf"),
     /** Writes the first page to the second sector of its disk on each timer tick. */
-    DISK("b80103b90200b600bb0080cd13" + "f4" + "ebe4");
+    DISK("b80103b90200b600bb0080cd13" + "f4" + "ebe4"),
+    /** Writes that page to its first and then its second disk, without a break. */
+    TWO_DISKS("b90200bb0080" + "b80103ba8000cd13" + "b80103ba8100cd13" + "ebdc");
 
     private static final String COUNT = "31c08ed88ec0fb" // ds = es = 0; sti
             + "bb0080" // loop: bx = 0x8000

@@ -227,6 +227,17 @@ class LiveMigrationTest {
         resume();
     }
 
+    @Test
+    void aMigrationWithSharedDisksCancelsABackup() throws Exception {
+        startWriting("scsi0");
+        copies.clear();
+        try (var snapshot = new QemuImages(source).capture(ID, DiskImages.BACKUP, List.of(replicationSource("scsi0")))) {
+            migrate(0, log::add);
+            assertThatThrownBy(() -> snapshot.image("scsi0").read(0, MIB)).hasMessageContaining("by a migration");
+        }
+        resume();
+    }
+
     private DiskImages.Source replicationSource(String key) {
         return new DiskImages.Source(key, volume(originals, key), "", directory);
     }

@@ -33,7 +33,7 @@ final class BlockSender {
      * Sends one disk.
      *
      * @param changes if empty, the digests of all blocks are compared
-     * @param scratch where the snapshot grows. The run ends before that is full, which would fail the guest's writes
+     * @param scratch where the snapshot grows. The run ends before that is full
      */
     void send(String volume, DiskImage image, Optional<BitSet> changes, Optional<Path> scratch)
             throws IOException, InterruptedException {

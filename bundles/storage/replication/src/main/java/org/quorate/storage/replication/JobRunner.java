@@ -47,6 +47,9 @@ record JobRunner(Site site, InstantSource clock, Consumer<Occurrence> events) im
             if (job.end(state -> state.succeeded(result, Duration.ofNanos(System.nanoTime() - start))) > 0) {
                 record(definition, "recovered", Severity.INFO, "works again");
             }
+        } catch (OutgoingRun.BusyException _) {
+            job.log("waiting for the end of the VM's backup");
+            job.postpone();
         } catch (IOException
                 | GuestException
                 | StorageException

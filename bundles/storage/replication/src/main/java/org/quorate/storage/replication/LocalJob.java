@@ -124,6 +124,12 @@ final class LocalJob {
         return before;
     }
 
+    /** Ends a run without an outcome, and keeps the job due. */
+    synchronized void postpone() {
+        running = false;
+        requested = true;
+    }
+
     /** Writes the state and the log. Only the thread of a run calls this. */
     void save() throws IOException {
         JobState current;

@@ -34,6 +34,11 @@ final class OutgoingRun implements Closeable {
     /** The point in time that the replicas show, and the disk data that was sent. */
     record Result(Instant time, long bytes) {}
 
+    /** A backup has taken its snapshot since the run began. */
+    static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
     private final Site site;
     private final ReplicaStore store;
     private final ReplicationConfig.Job job;
@@ -63,6 +68,9 @@ final class OutgoingRun implements Closeable {
             try (var handle = site.reserve(job.guest())) {
                 if (!ids(disks(handle)).equals(ids(disks))) {
                     throw new StorageException("the disks of VM " + job.guest() + " were changed during the run");
+                }
+                if (store.hasSnapshot(job.guest())) {
+                    throw new BusyException();
                 }
                 uses = store.uses(job.guest());
                 time = clock.instant();

@@ -97,6 +97,12 @@ public final class ReplicaStore implements ReplicaGuard, Replicas {
         return current;
     }
 
+    /** Returns whether a backup is reading a running guest. A run must wait for it. */
+    boolean hasSnapshot(long guest) {
+        var current = images;
+        return current != null && current.holder(guest).isPresent();
+    }
+
     Path scratch(Volume volume) throws IOException {
         return VolumeFiles.scratch(volume, state.resolve("replication/scratch"));
     }

@@ -144,6 +144,7 @@ final class Scheduler {
         var now = clock.instant();
         var due = jobs().stream()
                 .filter(job -> job.next(now).filter(time -> !time.isAfter(now)).isPresent())
+                .filter(job -> !site.store().hasSnapshot(job.definition().guest()))
                 .sorted(Comparator.comparing(job -> job.status().lastTry().orElse(Instant.EPOCH)))
                 .toList();
         runs.start(due);

@@ -58,7 +58,6 @@ final class Mirrors {
     }
 
     private void copy(String key, long bytesPerSecond, Consumer<String> log) throws IOException, InterruptedException {
-        Overlays.remove(qmp);
         var name = name(key);
         var device = BlockNode.ofDevice(qmp, key).name();
         qmp.execute(

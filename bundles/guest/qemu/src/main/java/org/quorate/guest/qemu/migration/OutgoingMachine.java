@@ -15,6 +15,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.qemu.MachineFiles;
 import org.quorate.guest.qemu.Qmp;
 import org.quorate.guest.qemu.replication.Exports;
+import org.quorate.guest.qemu.replication.Overlays;
 import org.quorate.spi.guest.LiveMigration;
 
 /** A QEMU process that sends its VM. */
@@ -73,6 +74,7 @@ final class OutgoingMachine implements LiveMigration.Outgoing {
     @Override
     public void mirror(Map<String, Path> sockets) throws GuestException, InterruptedException {
         try {
+            Overlays.remove(qmp); // Also for shared disks: the snapshot would not see what the target writes.
             Exports.activateDisks(qmp, files);
             mirrors.start(sockets, diskBytesPerSecond, log);
         } catch (IOException e) {

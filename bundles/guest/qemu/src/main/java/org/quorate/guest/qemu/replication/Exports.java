@@ -38,11 +38,16 @@ public final class Exports {
                 "block-export-add", Map.of("type", "nbd", "id", id, "name", id, "node-name", node, "bitmaps", bitmaps));
     }
 
+    static List<String> list(Qmp qmp) throws IOException, InterruptedException {
+        return qmp.execute("query-block-exports").asJsonArray().getValuesAs(JsonObject.class).stream()
+                .map(export -> export.getString("id"))
+                .toList();
+    }
+
     /** Disconnects the clients of an export, and removes it. Does nothing if it is gone. */
     static void remove(Qmp qmp, String id) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        while (qmp.execute("query-block-exports").asJsonArray().getValuesAs(JsonObject.class).stream()
-                .anyMatch(export -> export.getString("id").equals(id))) {
+        while (list(qmp).contains(id)) {
             if (System.nanoTime() - start > TIMEOUT.toNanos()) {
                 throw new IOException("QEMU has not removed the export " + id + "; check the storage");
             }

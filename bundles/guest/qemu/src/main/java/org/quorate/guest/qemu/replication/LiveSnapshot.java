@@ -1,180 +1,232 @@
 package org.quorate.guest.qemu.replication;
 
-import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.quorate.guest.qemu.Freeze;
-import org.quorate.guest.qemu.ImagePrograms;
 import org.quorate.guest.qemu.MachineFiles;
 import org.quorate.guest.qemu.Machines;
 import org.quorate.guest.qemu.Monitor;
 import org.quorate.guest.qemu.OpenDisks;
+import org.quorate.guest.qemu.Pause;
 import org.quorate.guest.qemu.Qmp;
+import org.quorate.guest.qemu.QmpException;
 import org.quorate.guest.qemu.config.Tpm;
 import org.quorate.spi.guest.DiskImage;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.guest.DiskSnapshot;
+import org.quorate.support.SpaceReserve;
+import org.quorate.threads.Supervised;
 
 /**
- * A snapshot of a running VM. A mark is the name of a dirty bitmap that has been recording since the snapshot that returned it. A bitmap is
- * never cleared, and never leaves its process, so the one that a replica names is either exact or absent.
+ * A snapshot of a running VM. A thread of its own ends it before it can harm the guest, because the reader may be blocked on its target.
  */
 final class LiveSnapshot implements DiskSnapshot {
-    private static final String CHANGES = "changes";
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** A snapshot that is not read must not keep the VM from being replicated. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(15);
 
     private final Qmp qmp;
+    private final MachineFiles files;
+    private final Runnable onRemoval;
     private final Map<String, String> marks = new HashMap<>();
-    private final Map<String, NbdClient> images = new HashMap<>();
+
+    /** By the name of the node that they read. */
+    private final Map<String, NbdClient> clients = new HashMap<>();
+    private final Map<String, DiskImage> images = new HashMap<>();
+    private final List<Scratch> scratches = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private @Nullable TpmImage tpm;
+    private final CountDownLatch removed = new CountDownLatch(1);
+    private volatile long lastRead;
+
+    /** Why the snapshot has ended early. Like the monitor after {@link #take}, it is guarded by this object. */
+    private @Nullable IOException failure;
 
     /** Takes over a monitor. Because it stays connected, all commands reach the same process. */
-    LiveSnapshot(Qmp qmp) {
+    LiveSnapshot(Qmp qmp, MachineFiles files, Runnable onRemoval) {
         this.qmp = qmp;
+        this.files = files;
+        this.onRemoval = onRemoval;
     }
 
-    void take(String job, List<DiskImages.Source> sources, MachineFiles files)
-            throws IOException, InterruptedException {
+    /** Removes whatever the snapshot of a dead node has left, apart from its bitmaps. */
+    static void cleanUp(Qmp qmp, MachineFiles files) throws IOException, InterruptedException {
+        Pause.end(qmp, files);
+        Overlays.remove(qmp);
+        Scratch.deleteLeftover(files);
+    }
+
+    void take(String job, List<DiskImages.Source> sources, long pid) throws IOException, InterruptedException {
         var disks = sources.stream().filter(disk -> !disk.key().equals(Tpm.KEY)).toList();
         var state = sources.stream().filter(disk -> disk.key().equals(Tpm.KEY)).findFirst();
-        if (state.isPresent()
-                && !OpenDisks.isSameFile(files.tpmState(), state.get().volume().path())) {
-            throw notInUse(state.get());
-        }
-        Overlays.remove(qmp);
+        cleanUp(qmp, files);
+        requireInUse(sources, pid);
         Exports.activateDisks(qmp, files);
-        var valid = removeBitmaps(
+        var valid = Bitmaps.remove(
                 qmp, job, disks.stream().map(DiskImages.Source::mark).toList());
-        var jobs = new ArrayList<Map<String, ?>>();
-        var bitmaps = new ArrayList<Map<String, ?>>();
-        var incremental = new HashSet<String>();
-        for (var disk : disks) {
-            var node = Machines.blockNode(disk.key());
-            var overlay = addOverlay(disk);
-            var mark = prefix(job) + UUID.randomUUID();
-            marks.put(disk.key(), mark);
-            jobs.add(action(
-                    "blockdev-backup", Map.of("job-id", overlay, "device", node, "target", overlay, "sync", "none")));
-            bitmaps.add(addBitmap(node, mark, false));
-            if (node.equals(valid.get(disk.mark()))) {
-                incremental.add(disk.key());
-                var base = List.of(Map.of("node", node, "name", disk.mark()));
-                bitmaps.add(addBitmap(overlay, CHANGES, true));
-                bitmaps.add(action(
-                        "block-dirty-bitmap-merge", Map.of("node", overlay, "target", CHANGES, "bitmaps", base)));
-            }
-        }
+        addScratches(disks);
         try (var freeze = new Freeze(files, notes::add)) {
             if (qmp.status().equals("running")) {
                 freeze.begin();
             }
-            // The jobs come first: each holds back the requests of its disk until the transaction ends.
-            qmp.execute(
-                    "transaction",
-                    Map.of(
-                            "actions",
-                            Stream.concat(jobs.stream(), bitmaps.stream()).toList()));
-            if (state.isPresent()) {
-                tpm = TpmImage.capture(state.get().volume());
-                marks.put(Tpm.KEY, "");
+            for (var disk : sources) {
+                boolean tracked = !job.equals(DiskImages.BACKUP) && disks.contains(disk);
+                marks.put(disk.key(), tracked ? Bitmaps.begin(qmp, job, disk.key()) : "");
             }
+            // QEMU has no transaction for filters, and a frozen guest can still write to a disk without a file system.
+            // One disk needs the pause too: QEMU 7.2 aborts if a node is added above a disk whose I/O thread is busy.
+            Pause.during(qmp, files, () -> {
+                for (var disk : disks) {
+                    Overlays.add(qmp, disk.key(), scratch(disk.key()).isPresent());
+                }
+                if (state.isPresent()) {
+                    images.put(Tpm.KEY, TpmImage.capture(state.get().volume()));
+                }
+            });
         }
         if (!disks.isEmpty()) {
-            export(disks, incremental, files);
+            export(disks, valid);
+        }
+        lastRead = System.nanoTime();
+        Thread.ofVirtual().name("quorate-snapshot").start(Supervised.logged(this::watch));
+    }
+
+    private void requireInUse(List<DiskImages.Source> sources, long pid) throws IOException, InterruptedException {
+        var open = new HashMap<>(OpenDisks.of(qmp, pid));
+        open.put(Tpm.KEY, files.tpmState());
+        for (var disk : sources) {
+            var path = open.get(disk.key());
+            if (path == null || !OpenDisks.isSameFile(path, disk.volume().path())) {
+                throw new IOException(
+                        "the running VM does not use " + disk.volume().id() + " as " + disk.key()
+                                + "; restart the VM, so that it matches its configuration");
+            }
         }
     }
 
-    private void export(List<DiskImages.Source> disks, Set<String> incremental, MachineFiles files)
+    private void addScratches(List<DiskImages.Source> disks) throws IOException, InterruptedException {
+        for (var node : Overlays.nodes(qmp)) {
+            for (var disk : disks) {
+                if (node.getString("node-name").equals(Machines.blockNode(disk.key())) && !node.getBoolean("ro")) {
+                    var size = node.getJsonObject("image").getJsonNumber("virtual-size");
+                    scratches.add(new Scratch(disk.key(), disk.scratch(), size.longValueExact()));
+                }
+            }
+        }
+        Scratch.addAll(qmp, files, scratches);
+    }
+
+    private Optional<Scratch> scratch(String key) {
+        return scratches.stream().filter(scratch -> scratch.key().equals(key)).findFirst();
+    }
+
+    private void export(List<DiskImages.Source> disks, Map<String, String> validMarks)
             throws IOException, InterruptedException {
         var socket = Exports.listen(qmp, files);
         for (var disk : disks) {
-            var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-            images.put(disk.key(), new NbdClient(disk.volume().id(), channel, () -> {}));
+            connect(Overlays.view(disk.key()), disk, socket);
+            if (scratch(disk.key()).isPresent()) {
+                connect(Overlays.scratch(disk.key()), disk, socket);
+            }
         }
         HeldSockets.hold(qmp, files.monitor(Monitor.REPLICATION), socket);
         for (var disk : disks) {
-            var overlay = Overlays.name(disk.key());
-            var bitmap = Optional.of(CHANGES).filter(_ -> incremental.contains(disk.key()));
-            Exports.add(qmp, overlay, overlay, bitmap.stream().toList());
-            client(disk.key()).negotiate(overlay, bitmap);
+            var key = disk.key();
+            var bitmap = Optional.of(Bitmaps.CHANGES)
+                    .filter(_ -> Machines.blockNode(key).equals(validMarks.get(disk.mark())));
+            if (bitmap.isPresent()) {
+                Bitmaps.copyToView(qmp, key, disk.mark());
+            }
+            var view = open(Overlays.view(key), bitmap);
+            var scratch = scratch(key).isPresent() ? open(Overlays.scratch(key), Optional.empty()) : null;
+            images.put(key, new SnapshotImage(view, Optional.ofNullable(scratch), () -> lastRead = System.nanoTime(), e -> explain(key, e)));
         }
     }
 
-    private String addOverlay(DiskImages.Source disk) throws IOException, InterruptedException {
-        var node = Machines.blockNode(disk.key());
-        var path = disk.volume().path().toAbsolutePath().toString();
-        var nodes = new HashMap<String, JsonObject>();
-        Overlays.nodes(qmp).forEach(found -> nodes.put(found.getString("node-name"), found.getJsonObject("image")));
-        var image = nodes.get(node);
-        var file = nodes.get("file-" + disk.key());
-        if (image == null || file == null || !file.getString("filename").equals(path)) {
-            throw notInUse(disk);
-        }
-        var scratch =
-                Files.createTempFile(disk.scratch(), ".replication-", ".tmp").toAbsolutePath();
+    private void connect(String node, DiskImages.Source disk, Path socket) throws IOException {
+        clients.put(node, new NbdClient(disk.volume().id(), SocketChannel.open(UnixDomainSocketAddress.of(socket)), () -> {}));
+    }
+
+    private NbdClient open(String node, Optional<String> bitmap) throws IOException, InterruptedException {
+        Exports.add(qmp, node, node, bitmap.stream().toList());
+        client(node).negotiate(node, bitmap);
+        return client(node);
+    }
+
+    private void watch() {
         try {
-            ImagePrograms.create(scratch, image.getJsonNumber("virtual-size").longValueExact());
-            var name = Overlays.name(disk.key());
-            var storage = Map.of("driver", "file", "filename", scratch.toString());
-            qmp.execute("blockdev-add", Map.of("driver", "qcow2", "node-name", name, "file", storage, "backing", node));
-            return name;
-        } finally {
-            Files.delete(scratch); // The space is freed when QEMU closes the file.
-        }
-    }
-
-    private static IOException notInUse(DiskImages.Source disk) {
-        return new IOException("the running VM does not use " + disk.volume().id() + " as " + disk.key()
-                + "; restart the VM, so that it matches its configuration");
-    }
-
-    /** Removes the bitmaps of a job except for some, and returns the block nodes of those that remain. */
-    static Map<String, String> removeBitmaps(Qmp qmp, String job, List<String> keep)
-            throws IOException, InterruptedException {
-        var kept = new HashMap<String, String>();
-        for (var node : Overlays.nodes(qmp)) {
-            var bitmaps = node.getJsonArray("dirty-bitmaps");
-            for (var bitmap : bitmaps == null ? List.<JsonObject>of() : bitmaps.getValuesAs(JsonObject.class)) {
-                var name = bitmap.getString("name", "");
-                if (!name.startsWith(prefix(job))) {
-                    continue;
-                }
-                if (keep.contains(name) && bitmap.getBoolean("recording")) {
-                    kept.put(name, node.getString("node-name"));
-                } else {
-                    qmp.execute("block-dirty-bitmap-remove", Map.of("node", node.getString("node-name"), "name", name));
+            while (!removed.await(POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+                try {
+                    verify();
+                    for (var scratch : scratches) {
+                        requireSpace(scratch.directory());
+                    }
+                    if (System.nanoTime() - lastRead > IDLE_TIMEOUT.toNanos()) {
+                        throw new IOException("the snapshot was cancelled, because its target has accepted no data for "
+                                + IDLE_TIMEOUT.toMinutes() + " minutes; check the target");
+                    }
+                } catch (IOException e) {
+                    abandon(e);
                 }
             }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
-        return kept;
     }
 
-    private static String prefix(String job) {
-        return "replicate:" + job + ":";
+    private static void requireSpace(Path directory) throws IOException {
+        try {
+            SpaceReserve.of(directory).require(0);
+        } catch (IOException e) {
+            throw new IOException("the snapshot was cancelled, because " + e.getMessage(), e);
+        }
     }
 
-    private static Map<String, ?> addBitmap(String node, String name, boolean disabled) {
-        return action(
-                "block-dirty-bitmap-add",
-                Map.of("node", node, "name", name, "granularity", BLOCK_BYTES, "disabled", disabled));
+    private synchronized void abandon(IOException reason) {
+        if (failure == null) {
+            failure = reason;
+        }
+        try {
+            close();
+        } catch (IOException e) {
+            reason.addSuppressed(e);
+        }
     }
 
-    private static Map<String, ?> action(String type, Map<String, ?> data) {
-        return Map.of("type", type, "data", data);
+    /** Finds the cause of a failed read. NBD has only an error number. */
+    private IOException explain(String key, IOException error) {
+        if (Thread.currentThread().isInterrupted()) {
+            return error;
+        }
+        try {
+            verify();
+        } catch (IOException e) {
+            return e;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return error;
+        }
+        return scratch(key)
+                .map(scratch -> new IOException(
+                        error.getMessage() + "; unless that disk is failing, " + scratch.directory()
+                                + " was too full for the data that the guest has overwritten, or did not accept it within "
+                                + Overlays.WRITE_TIMEOUT_SECONDS + " s",
+                        error))
+                .orElse(error);
     }
 
     @Override
@@ -184,11 +236,11 @@ final class LiveSnapshot implements DiskSnapshot {
 
     @Override
     public DiskImage image(String key) {
-        return key.equals(Tpm.KEY) ? Objects.requireNonNull(tpm) : client(key);
+        return Objects.requireNonNull(images.get(key), key);
     }
 
-    private NbdClient client(String key) {
-        return Objects.requireNonNull(images.get(key), key);
+    private NbdClient client(String node) {
+        return Objects.requireNonNull(clients.get(node), node);
     }
 
     @Override
@@ -198,30 +250,50 @@ final class LiveSnapshot implements DiskSnapshot {
 
     @Override
     public Optional<BitSet> changes(String key) throws IOException {
-        return key.equals(Tpm.KEY) ? Optional.empty() : client(key).dirtyBlocks(BLOCK_BYTES);
+        return key.equals(Tpm.KEY) ? Optional.empty() : client(Overlays.view(key)).dirtyBlocks(BLOCK_BYTES);
     }
 
+    /** A broken view fails every read, so whatever was read is valid. This detects that the VM may have changed in other ways. */
     @Override
-    public void verify() throws IOException, InterruptedException {
-        if (!Overlays.jobs(qmp)
-                .containsAll(images.keySet().stream().map(Overlays::name).toList())) {
-            throw new IOException("the snapshot was cancelled during the copy, for example by a migration");
+    public synchronized void verify() throws IOException, InterruptedException {
+        if (failure != null) {
+            throw new IOException(failure.getMessage(), failure);
+        }
+        List<String> exports;
+        try {
+            exports = Exports.list(qmp);
+        } catch (SocketTimeoutException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("the VM has stopped during the copy", e);
+        }
+        if (!exports.containsAll(clients.keySet())) {
+            throw new IOException("the snapshot was cancelled during the copy, by a migration or a resize");
         }
     }
 
-    /** Cleans up even if the thread has been interrupted. */
+    /** Cleans up even if the thread has been interrupted. Can be repeated. */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
+        if (removed.getCount() == 0) {
+            return;
+        }
         boolean interrupted = Thread.interrupted();
         try (qmp) {
-            for (var image : images.values()) {
-                image.close();
+            for (var client : clients.values()) {
+                client.close();
             }
             Overlays.remove(qmp);
         } catch (InterruptedException e) {
             interrupted = true;
             throw new IOException("interrupted while removing the snapshot", e);
+        } catch (IOException e) {
+            if (e instanceof SocketTimeoutException || e.getCause() instanceof QmpException) {
+                throw e;
+            } // Otherwise QEMU has exited, and nothing remains.
         } finally {
+            removed.countDown();
+            onRemoval.run();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -173,16 +173,21 @@ final class NbdClient implements DiskImage {
 
     @Override
     public long nextData(long offset) throws IOException {
+        return nextData(offset, size);
+    }
+
+    /** Searches only up to an offset. */
+    long nextData(long offset, long end) throws IOException {
         long position = offset;
-        while (hasHoles && position < size) {
-            var extent = extents(FLAG_ONE_EXTENT, position, MAX_HOLE_BYTES);
+        while (hasHoles && position < end) {
+            var extent = extents(FLAG_ONE_EXTENT, position, (int) Math.min(MAX_HOLE_BYTES, end - position));
             long length = Integer.toUnsignedLong(extent.getInt());
             if ((extent.getInt() & STATE_ZERO) == 0 || length == 0) {
                 break;
             }
             position += length;
         }
-        return Math.min(position, size);
+        return Math.min(position, end);
     }
 
     /** Returns pairs of a 32-bit length and a 32-bit state. */
