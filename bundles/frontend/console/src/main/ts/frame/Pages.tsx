@@ -36,6 +36,7 @@ const PROXMOX_PAGES = [
   'firewall',
   'storage',
   'replication',
+  'backup',
   'options',
   'notifications',
 ];

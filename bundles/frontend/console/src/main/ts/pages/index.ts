@@ -4,6 +4,7 @@ import type { GuestResource, NodeResource, PoolResource, StorageResource } from 
 import type { Page } from '../frame/page';
 import * as access from './access/pages';
 import * as activity from './activity/pages';
+import * as backup from './backup/pages';
 import * as cluster from './cluster/pages';
 import * as fencing from './fencing/pages';
 import * as files from './files/pages';
@@ -30,6 +31,7 @@ const DATACENTER_PAGES: Page[] = [
   ...ha.datacenter,
   ...fencing.datacenter,
   ...replication.datacenter,
+  ...backup.datacenter,
   ...options.datacenter,
   ...storage.datacenter,
   ...notifications.datacenter,

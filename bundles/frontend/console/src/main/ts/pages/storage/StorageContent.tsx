@@ -9,6 +9,7 @@ import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
 import { Table, type Column } from '../../ui/Table';
 import { bytes, time } from '../../ui/format';
+import { ArchiveActions, Prune } from '../backup/ArchiveActions';
 import { Restore } from './Restore';
 import { Upload } from './Upload';
 import { storagePath, type Volume } from './choices';
@@ -24,18 +25,21 @@ const COLUMNS: Column<Volume>[] = [
     cell: ({ vmid }) => vmid && <a href={link(['guest', String(vmid)])}>{vmid}</a>,
   },
   { title: 'Created', value: (volume) => time(volume.ctime) },
+  { title: 'Protected', value: (volume) => (volume.protected ? 'Yes' : '') },
+  { title: 'Notes', wrap: true, value: (volume) => volume.notes },
 ];
 
-/** The volumes of a storage, or only the backups of one guest. */
-export function Volumes({ storage, backupsOf }: { storage: StorageResource; backupsOf?: number }): VNode {
+/** The volumes of a storage, or only the backups of one guest or of all. */
+export function Volumes({ storage, backupsOf }: { storage: StorageResource; backupsOf?: number | 'all' }): VNode {
   const path = `${storagePath(storage)}/content`;
-  const only = backupsOf ? { content: 'backup', vmid: backupsOf } : {};
-  const remove = ({ volid }: Volume) => (
+  const only = backupsOf ? { content: 'backup', vmid: backupsOf === 'all' ? undefined : backupsOf } : {};
+  const remove = ({ volid, protected: isProtected }: Volume) => (
     <Action
       label="Delete"
       title={`Delete volume ${volid}`}
       kind="danger"
       needs={['Datastore.Allocate', `/storage/${storage.storage}`]}
+      unavailable={Boolean(isProtected) && 'The backup is protected.'}
       request={() => ({ method: 'DELETE', path: path + route`/${volid}` })}
       cli={() => command(['pvesm', 'free', volid])}
     >
@@ -52,10 +56,11 @@ export function Volumes({ storage, backupsOf }: { storage: StorageResource; back
             columns={COLUMNS}
             id={(volume) => volume.volid}
             empty={backupsOf ? 'No backups.' : 'No volumes.'}
-            filter={!backupsOf}
+            filter={typeof backupsOf !== 'number'}
             actions={(volume) => (
               <>
                 {volume.content === 'backup' && <Restore node={storage.node} archive={volume.volid} />}
+                {volume.content === 'backup' && <ArchiveActions storage={storage} archive={volume} />}
                 {remove(volume)}
               </>
             )}
@@ -69,7 +74,15 @@ export function Volumes({ storage, backupsOf }: { storage: StorageResource; back
 
 export default function StorageContent({ storage }: { storage: StorageResource }): VNode {
   return (
-    <Section title="Volumes" actions={<Upload storage={storage} />}>
+    <Section
+      title="Volumes"
+      actions={
+        <>
+          <Upload storage={storage} />
+          {storage.content.split(',').includes('backup') && <Prune storage={storage} />}
+        </>
+      }
+    >
       <Volumes storage={storage} />
     </Section>
   );

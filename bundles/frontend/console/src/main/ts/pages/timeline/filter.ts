@@ -12,7 +12,7 @@ export const DEFAULT_LIMIT = 500;
 
 /** The first words of the built-in event types. */
 const TYPES =
-  'config drbd events fence firewall guest ha link member membership node plugin quorum replication sbd service store watchdog';
+  'backup config drbd events fence firewall guest ha link member membership node plugin quorum replication sbd service store watchdog';
 
 /** Converts an age such as `2h`, or a local date with an optional time, to seconds since 1970; undefined if it is neither. */
 export function parseTime(text: string, nowSeconds: number): number | undefined {
