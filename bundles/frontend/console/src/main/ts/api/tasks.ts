@@ -33,6 +33,7 @@ const NAMES: Record<string, string> = {
   resize: 'Resize a disk',
   vncproxy: 'Show a screen',
   vzdump: 'Back up',
+  verify: 'Verify backup',
   plugininstall: 'Install a plugin',
   pluginrollback: 'Roll back a plugin',
   pluginremove: 'Remove a plugin',

@@ -4,7 +4,7 @@ import type { GuestResource } from '../../api/resources';
 import { Action } from '../../ui/Action';
 import { Section } from '../../ui/Layout';
 import { Notice } from '../../ui/Status';
-import { privilegeOn, titleOf, unlessStopped } from '../guest/guest';
+import { privilegeOn, titleOf } from '../guest/guest';
 import { Volumes } from './StorageContent';
 import { storagesFor, usePlace } from './choices';
 
@@ -16,10 +16,12 @@ export default function Backups({ guest }: { guest: GuestResource }): VNode {
       label="Back up"
       title={`Back up ${titleOf(guest)} to ${storage}`}
       needs={privilegeOn(guest, 'VM.Backup')}
-      unavailable={unlessStopped(guest)}
       request={() => ({ method: 'POST', path: route`nodes/${node}/vzdump`, params: { vmid, storage } })}
     >
-      <p>The guest cannot start until the backup is complete.</p>
+      <p>
+        {guest.type === 'lxc' ? 'A running container is shut down briefly.' : 'A running VM keeps running.'} A stopped guest cannot start until
+        the backup is complete.
+      </p>
     </Action>
   );
   return (

@@ -66,7 +66,7 @@ final class Ordeal {
     /**
      * Fails at the first bad block, and if a VM has exited or rebooted unasked.
      *
-     * @param complete whether to include backup, cloning and an interrupted migration, which cost a further boot and a restart of a node
+     * @param complete whether to include backup, cloning and an interrupted migration, which cost two further boots and a restart of a node
      */
     void run(boolean complete) {
         forEach(vm -> {
@@ -76,6 +76,7 @@ final class Ordeal {
             vm.image = vm.guest.imageChecksum();
         });
         if (complete) {
+            forEach(this::returnToALiveBackup);
             forEach(this::replaceWithACopy);
             killTheSourceOfMigrations();
         }
@@ -85,6 +86,31 @@ final class Ordeal {
         forEach(this::grow);
         failOver();
         failBack();
+    }
+
+    /** Backs a guest up while it writes, and restores that archive over it. The writer accepts only a prefix of its writes. */
+    private void returnToALiveBackup(Subject vm) {
+        long before = vm.guest.awaitProgress().writes();
+        var backup = n1.start("vzdump %d --mode snapshot --bwlimit %d".formatted(vm.id, 1024 * MIB_PER_SECOND));
+        backup.await("took a snapshot");
+        long after = vm.guest.awaitProgress().writes();
+        var archive = Pattern.compile("created (\\S+)")
+                .matcher(backup.output())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        assertThat(verify(vm, n1).writes()).isGreaterThan(after);
+        n1.run("""
+                id=%d archive=%s
+                quorate guest verify-backup $archive
+                qm stop $id
+                qmrestore $archive $id --force 1
+                pvesm free $archive
+                qm start $id""".formatted(vm.id, archive));
+        vm.found = vm.guest.awaitProgress().found();
+        assertThat(vm.found).as("the last write in the archive").isBetween(before, after);
+        verify(vm, n1);
     }
 
     /** Backs a guest up, restores it as a template on another storage, and clones that back to its ID. */

@@ -108,8 +108,14 @@ public interface Guests {
         throw unsupported();
     }
 
-    /** Writes stopped guests to archives as {@code vzdump} does, and returns the UPID. {@link #create} restores them. */
+    /** Writes running or stopped guests to archives as {@code vzdump} does, and returns the UPID. {@link #create} restores them. */
     default String backUp(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
+        throw unsupported();
+    }
+
+    /** Reads a whole {@code archive} and checks its checksums, and returns the UPID. A failure marks the archive as damaged. */
+    default String verifyBackup(Caller caller, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
         throw unsupported();
     }
 

@@ -9,8 +9,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -27,8 +28,17 @@ public final class ArchiveReader implements Closeable {
         void readFrom(InputStream in) throws IOException, InterruptedException;
     }
 
+    /** The archive may be intact, but a later release has written it. */
+    public static final class NewerFormatException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NewerFormatException() {
+            super("it has an unknown format version; upgrade this node");
+        }
+    }
+
     private final ZipFile zip;
-    private final Map<String, String> sums = new HashMap<>();
+    private final Map<String, String> sums = new LinkedHashMap<>();
 
     /** Opens an archive, and checks its format and that each entry has a digest. */
     public ArchiveReader(Path file) throws IOException {
@@ -38,13 +48,16 @@ public final class ArchiveReader implements Closeable {
             throw new IOException("it is truncated, or not a .qva archive; archives of Proxmox VE need Proxmox VE", e);
         }
         try {
-            if (!new String(unverified(ArchiveWriter.FORMAT_ENTRY), UTF_8).equals(ArchiveWriter.FORMAT)) {
-                throw new IOException("it has an unknown format version; upgrade this node");
-            }
             new String(unverified(ArchiveWriter.SUMS_ENTRY), UTF_8)
                     .lines()
                     .map(line -> line.split(" {2}", 2))
                     .forEach(fields -> sums.put(fields[fields.length - 1], fields[0]));
+            // With its checksum, so that damage is not mistaken for a later release.
+            var format = unverified(ArchiveWriter.FORMAT_ENTRY);
+            verify(ArchiveWriter.FORMAT_ENTRY, Sha256.hex(format));
+            if (!new String(format, UTF_8).equals(ArchiveWriter.FORMAT)) {
+                throw new NewerFormatException();
+            }
             if (zip.size() != sums.size() + 1 || sums.keySet().stream().anyMatch(name -> zip.getEntry(name) == null)) {
                 throw damaged(ArchiveWriter.SUMS_ENTRY, "does not list exactly the other entries");
             }
@@ -52,6 +65,11 @@ public final class ArchiveReader implements Closeable {
             zip.close();
             throw e;
         }
+    }
+
+    /** Lists the entries that have a checksum. */
+    public List<String> entries() {
+        return List.copyOf(sums.keySet());
     }
 
     /** Returns whether an entry exists. */

@@ -44,7 +44,8 @@ public final class Transfer {
         }
     }
 
-    void copy(InputStream in, OutputStream out) throws IOException, InterruptedException {
+    /** Copies a stream to its end. */
+    public void copy(InputStream in, OutputStream out) throws IOException, InterruptedException {
         var buffer = new byte[64 << 10];
         for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
             out.write(buffer, 0, length);

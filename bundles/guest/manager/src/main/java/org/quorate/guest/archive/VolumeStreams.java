@@ -49,6 +49,19 @@ public record VolumeStreams(Supplier<Optional<DiskImages>> images) {
         }
     }
 
+    /** Writes the content of a disk that is already open. */
+    public static void save(DiskImage disk, OutputStream out, Transfer transfer)
+            throws IOException, InterruptedException {
+        try (var _ = Cancellation.interruptible()) {
+            Extents.encode(disk, out, transfer);
+        }
+    }
+
+    /** Returns the service that accesses the disks of VMs. */
+    public DiskImages requireImages() throws IOException {
+        return images.get().orElseThrow(() -> new IOException("start the bundle org.quorate.guest.qemu"));
+    }
+
     private void write(Volume volume, OutputStream out, Transfer transfer) throws IOException, InterruptedException {
         if (isDirectory(volume)) {
             var warnings = tar(

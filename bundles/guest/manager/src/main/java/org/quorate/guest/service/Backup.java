@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
-import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.storage.BackupArchives;
 import org.quorate.tasks.Cancellation;
 
@@ -19,20 +18,20 @@ final class Backup {
     static final String LAYOUT = "layout";
 
     private final GuestHost host;
-    private final VolumeStreams streams;
+    private final GuestBackup.Services services;
     private final List<GuestId> guests;
     private final BackupPolicy policy;
     private final BackupOptions options;
 
     Backup(
             GuestHost host,
-            VolumeStreams streams,
+            GuestBackup.Services services,
             Supplier<Optional<BackupArchives>> archives,
             Caller caller,
             Map<String, String> request)
             throws GuestException, InterruptedException {
         this.host = host;
-        this.streams = streams;
+        this.services = services;
         var parameters = new Parameters("vzdump", request);
         guests = BackupSelection.of(host.files(), caller, parameters);
         policy = new BackupPolicy(host, archives, caller, parameters);
@@ -68,7 +67,7 @@ final class Backup {
         Cancellation.check();
         String reason;
         try {
-            return policy.apply(new GuestBackup(host, streams, options, guest, log).run(), log);
+            return policy.apply(new GuestBackup(services, options, guest, log).run(), log);
         } catch (GuestException e) {
             reason = String.valueOf(e.getMessage());
         } catch (InterruptedException e) {

@@ -7,15 +7,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.support.DurableFiles;
 
 /**
  * Remembers how far the cold start of this boot has come. The file has the boot ID, then a line for each guest that needs no start any
- * more, and finally {@code done}. Thread safe.
+ * more, and finally {@code done}. It also lists the guests that a backup has to start again, which a reboot makes moot. Thread safe.
  */
 final class BootRecord {
     private static final Logger LOG = System.getLogger(BootRecord.class.getName());
     private static final String DONE = "done";
+
+    /** How far a backup has come with a guest that was running. */
+    enum Restart {
+        STOPPING,
+        STOPPED
+    }
 
     private final Path file;
     private final Path bootId;
@@ -52,11 +60,34 @@ final class BootRecord {
         return !isDue() || lines.contains(Long.toString(id));
     }
 
-    /** Excludes a guest from the rest of the cold start. */
+    /** Excludes a guest from the rest of the cold start, and from the restart after a backup. */
     synchronized void settle(long id) {
         if (!isSettled(id)) {
             append(Long.toString(id));
         }
+        if (removeRestart(id)) {
+            trySave();
+        }
+    }
+
+    /** Records that a backup is about to leave a guest in a state from which it must be started again. */
+    synchronized void requireRestart(long id, Restart state) throws IOException {
+        isDue();
+        removeRestart(id);
+        lines.add(state + " " + id);
+        save();
+    }
+
+    /** Returns the state of a guest that must be started again; empty once an operator has started or stopped it. */
+    synchronized Optional<Restart> restart(long id) {
+        isDue();
+        return Stream.of(Restart.values())
+                .filter(state -> lines.contains(state + " " + id))
+                .findFirst();
+    }
+
+    private boolean removeRestart(long id) {
+        return restart(id).filter(state -> lines.remove(state + " " + id)).isPresent();
     }
 
     synchronized void finish() {
@@ -67,6 +98,10 @@ final class BootRecord {
 
     private void append(String line) {
         lines.add(line);
+        trySave();
+    }
+
+    private void trySave() {
         try {
             save();
         } catch (IOException e) {

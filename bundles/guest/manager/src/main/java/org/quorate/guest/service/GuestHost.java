@@ -1,7 +1,9 @@
 package org.quorate.guest.service;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,8 +37,19 @@ record GuestHost(
     /** How long an operator's request waits for another operation on the same guest. */
     static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
 
+    /** These operations cancel a backup that holds the guest. They would otherwise fail, or delay the shutdown of the machine. */
+    private static final Set<String> BEFORE_BACKUP = Set.of("shutdown", "HA start", "HA stop", "HA recovery");
+
+    /** Returns the node's state directory. */
+    Path state() {
+        return replicas.state();
+    }
+
     ReservedGuest reserve(GuestId guest, String operation, Duration timeout)
             throws GuestException, InterruptedException {
+        if (BEFORE_BACKUP.contains(operation)) {
+            reservations.cancel(guest, GuestBackup.OPERATION::equals);
+        }
         reservations.acquire(guest, operation, timeout);
         return new ReservedGuest(this, guest);
     }

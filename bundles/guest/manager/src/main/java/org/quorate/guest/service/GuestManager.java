@@ -48,13 +48,15 @@ public final class GuestManager implements Guests, HealthCheck {
 
     volatile Supplier<Optional<BackupArchives>> archives = Optional::empty;
 
-    private volatile Supplier<Optional<DiskImages>> images = Optional::empty;
+    volatile Supplier<Optional<DiskImages>> images = Optional::empty;
     private final VolumeStreams streams = new VolumeStreams(() -> images.get());
     private final GuestHost host;
     private final GuestTasks tasks;
     private final Memberships memberships;
     private final PowerRequests power;
     private final BulkRequests bulk;
+    private final GuestBackup.Services backups;
+    private final Journal restores;
     private @Nullable Thread coldStart;
     private volatile List<Finding> waits = List.of();
 
@@ -70,6 +72,7 @@ public final class GuestManager implements Guests, HealthCheck {
         archives = () -> demands.find(BackupArchives.class);
         images = () -> demands.find(DiskImages.class);
         if (boot.startsGuests()) {
+            recover();
             coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
         }
     }
@@ -80,6 +83,14 @@ public final class GuestManager implements Guests, HealthCheck {
         memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> ha.get());
         power = new PowerRequests(host, memberships, this.tasks, boot);
         bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
+        backups = new GuestBackup.Services(new BackupCleanup(host, memberships, streams, boot));
+        restores = new Journal(host, "restore", new Replacement.Cleanup(host));
+    }
+
+    /** Cleans up after the backups and restores of an earlier process, in the background. */
+    void recover() {
+        backups.journal().recover();
+        restores.recover();
     }
 
     void coldStart() {
@@ -96,6 +107,8 @@ public final class GuestManager implements Guests, HealthCheck {
         if (coldStart != null) {
             coldStart.interrupt();
         }
+        backups.journal().close();
+        restores.close();
         tasks.close();
     }
 
@@ -109,7 +122,7 @@ public final class GuestManager implements Guests, HealthCheck {
             throws GuestException, InterruptedException {
         var guest = GuestId.of(type, id);
         return Restoration.isRequested(guest, parameters)
-                ? new Restoration(host, memberships, streams, caller, guest, parameters).submit(tasks)
+                ? new Restoration(host, memberships, streams, restores, caller, guest, parameters).submit(tasks)
                 : new Creation(host, memberships, caller, guest, parameters).submit(tasks);
     }
 
@@ -143,8 +156,14 @@ public final class GuestManager implements Guests, HealthCheck {
         return prepareBackup(caller, parameters).submit(tasks, caller);
     }
 
+    @Override
+    public String verifyBackup(Caller caller, Map<String, String> parameters)
+            throws GuestException, InterruptedException {
+        return new Verification(host, caller, parameters).submit(tasks, caller);
+    }
+
     Backup prepareBackup(Caller caller, Map<String, String> parameters) throws GuestException, InterruptedException {
-        return new Backup(host, streams, archives, caller, parameters);
+        return new Backup(host, backups, archives, caller, parameters);
     }
 
     @Override

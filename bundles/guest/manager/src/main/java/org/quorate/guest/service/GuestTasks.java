@@ -20,7 +20,7 @@ final class GuestTasks {
 
     /** The types of the tasks that an operator can stop. Their work uses {@link Cancellation}. */
     private static final Pattern STOPPABLE =
-            Pattern.compile("(qm|vz)(clone|config|create|move|reboot|restore|shutdown)|startall|stopall|vzdump");
+            Pattern.compile("(qm|vz)(clone|config|create|move|reboot|restore|shutdown)|startall|stopall|verify|vzdump");
 
     /** The work of a task. */
     @FunctionalInterface

@@ -99,6 +99,14 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
                         .orElse(true);
     }
 
+    /** Returns whether HA is configured to keep the guest stopped. */
+    boolean isStoppedByHa(GuestId guest) throws GuestException {
+        return haEntry(guest)
+                .filter(entry -> entry.list("state").contains("stopped")
+                        || entry.list("state").contains("disabled"))
+                .isPresent();
+    }
+
     HighAvailability requireHa(GuestId guest) throws GuestException {
         return ha.get()
                 .orElseThrow(

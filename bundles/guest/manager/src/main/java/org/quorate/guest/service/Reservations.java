@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.guest.GuestException;
@@ -82,16 +83,21 @@ public final class Reservations {
 
     /** Interrupts the operation that holds a guest, unless it is exempt, and returns its name. */
     Optional<String> cancel(GuestId guest, Set<String> exempt) {
+        return cancel(guest, operation -> !exempt.contains(operation));
+    }
+
+    /** Interrupts the operation that holds a guest if its name matches, and returns that name. */
+    Optional<String> cancel(GuestId guest, Predicate<String> selected) {
         synchronized (interruptLock(guest)) {
-            var held = markCancelled(guest, exempt);
+            var held = markCancelled(guest, selected);
             held.map(Holder::thread).ifPresent(Thread::interrupt);
             return held.map(Holder::operation);
         }
     }
 
-    private synchronized Optional<Holder> markCancelled(GuestId guest, Set<String> exempt) {
+    private synchronized Optional<Holder> markCancelled(GuestId guest, Predicate<String> selected) {
         var held = holders.get(guest.id());
-        if (held == null || exempt.contains(held.operation())) {
+        if (held == null || !selected.test(held.operation())) {
             return Optional.empty();
         }
         holders.put(guest.id(), new Holder(held.operation(), held.thread(), true));

@@ -157,6 +157,12 @@ final class ReservedGuest implements GuestHandle {
 
     /** Starts the guest, and returns false if it was already running. */
     boolean start(boolean skipLock, Consumer<String> log) throws GuestException, InterruptedException {
+        return start(skipLock, Map.of(), log);
+    }
+
+    /** Starts the guest with some settings replaced for this run. */
+    boolean start(boolean skipLock, Map<String, String> overrides, Consumer<String> log)
+            throws GuestException, InterruptedException {
         requireOpen();
         try {
             host.files().sync(guest);
@@ -166,7 +172,7 @@ final class ReservedGuest implements GuestHandle {
                 return false;
             }
             requireStartable(file, skipLock);
-            launch(applyPending(file, log), log);
+            launch(applyPending(file, log), overrides, log);
         } catch (GuestException e) {
             host.record(guest, "failed", Severity.ERROR, "start failed: " + e.getMessage());
             throw e;
@@ -210,10 +216,13 @@ final class ReservedGuest implements GuestHandle {
     }
 
     /** If this fails, the monitor deactivates the volumes once the reservation ends. */
-    private void launch(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
+    private void launch(GuestFile file, Map<String, String> overrides, Consumer<String> log)
+            throws GuestException, InterruptedException {
         runHook("pre-start", log);
         adoptReplicas(file, log);
-        var spec = activate(file, file.settings());
+        var settings = new TreeMap<>(file.settings());
+        settings.putAll(overrides);
+        var spec = activate(file, settings);
         // Activation can block for minutes, during which the guest can be recovered on another node.
         host.files().committed(guest);
         requireNotCancelled();

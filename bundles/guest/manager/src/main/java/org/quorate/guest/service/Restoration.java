@@ -3,7 +3,6 @@ package org.quorate.guest.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +19,55 @@ import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
-import org.quorate.storage.Volume;
 
-/** Performs one request to create a guest from the archive of a {@link Backup}. The constructor checks the request. */
+/** Performs one request to create or replace a guest from the archive of a {@link Backup}. The constructor checks the request. */
 final class Restoration {
+    /** The guest that receives the archive. */
+    interface Target {
+        Privileges privileges();
+
+        NewVolumes volumes();
+
+        /** Refuses a guest that cannot receive it now. */
+        void check() throws GuestException, InterruptedException;
+
+        /** Starts the task, and returns its UPID. */
+        String submit(GuestTasks tasks, NewGuest.Builder builder) throws GuestException, InterruptedException;
+    }
+
+    private record UnusedId(GuestId guest, NewGuest claim, NewGuest.Completion completion) implements Target {
+        @Override
+        public Privileges privileges() {
+            return claim.privileges();
+        }
+
+        @Override
+        public NewVolumes volumes() {
+            return claim.volumes();
+        }
+
+        @Override
+        public void check() throws GuestException, InterruptedException {
+            try {
+                claim.check();
+            } catch (GuestException e) {
+                var message = String.valueOf(e.getMessage());
+                throw message.startsWith(guest + " already exists")
+                        ? new GuestException(e.kind(), message + ", or overwrite it with --force 1", e)
+                        : e;
+            }
+        }
+
+        @Override
+        public String submit(GuestTasks tasks, NewGuest.Builder builder) throws GuestException, InterruptedException {
+            return claim.submit(tasks, "restore", guest, builder, completion);
+        }
+    }
+
     private final GuestHost host;
     private final VolumeStreams streams;
     private final GuestId guest;
-    private final NewGuest claim;
-    private final NewGuest.Completion completion;
+    private final Target target;
     private final String name;
     private final Path file;
     private final Optional<String> storage;
@@ -40,6 +79,7 @@ final class Restoration {
             GuestHost host,
             Memberships memberships,
             VolumeStreams streams,
+            Journal journal,
             Caller caller,
             GuestId guest,
             Map<String, String> request)
@@ -48,21 +88,28 @@ final class Restoration {
         this.streams = streams;
         this.guest = guest;
         var parameters = new Parameters(guest, request);
-        claim = new NewGuest(host, memberships, caller, guest, parameters);
-        completion = claim.startIfRequested(parameters);
+        var existing = parameters.flag("force", false) ? host.files().find(guest.id()) : Optional.<GuestFile>empty();
+        if (existing.isPresent()) {
+            target = new Replacement(host, memberships, journal, caller, guest, parameters);
+        } else {
+            var claim = new NewGuest(host, memberships, caller, guest, parameters);
+            target = new UnusedId(guest, claim, claim.startIfRequested(parameters));
+        }
         name = parameters.text(guest.isVm() ? "archive" : "ostemplate").orElse("");
         storage = parameters.storage();
         bytesPerSecond = parameters.bandwidth("restore", caller, host.files());
         boolean unique = parameters.flag("unique", false);
         parameters.flag("restore", true);
-        parameters.flag("force", false); // An existing guest is refused regardless.
-        file = locate(caller);
-        claim.check();
+        file = ArchiveAccess.locate(host, caller, guest, name);
+        target.check();
         try (var archive = new ArchiveReader(file)) {
             blueprint = read(archive);
             var settings = Settings.of(host, guest);
             blueprint.renewIdentity(settings, unique);
-            if (!unique && blueprint.settings().keySet().stream().anyMatch(Settings::isNetwork)) {
+            var previous = existing.map(GuestFile::settings).orElse(Map.of()).entrySet();
+            if (!unique
+                    && blueprint.settings().entrySet().stream()
+                            .anyMatch(setting -> Settings.isNetwork(setting.getKey()) && !previous.contains(setting))) {
                 notes.add(
                         "keeping the MAC addresses; do not run this guest alongside the original, or restore with --unique 1");
             }
@@ -79,33 +126,6 @@ final class Restoration {
     /** Returns whether the parameters of a creation ask for a restore. */
     static boolean isRequested(GuestId guest, Map<String, String> request) throws GuestException {
         return guest.isVm() ? request.containsKey("archive") : new Parameters(guest, request).flag("restore", false);
-    }
-
-    private Path locate(Caller caller) throws GuestException, InterruptedException {
-        var id = VolumeId.parse(name).filter(volume -> volume.name().startsWith("backup/"));
-        if (name.startsWith("/")) {
-            claim.privileges().requireRoot("restore from a path of the host");
-        } else if (id.isEmpty()) {
-            throw guest.error(
-                    Kind.INVALID,
-                    "the archive must be STORAGE:backup/NAME or an absolute path; see 'pvesm list STORAGE'");
-        } else if (!caller.may("Datastore.Allocate", "/storage/" + id.get().storage())) {
-            claim.privileges().requireSpace(id.get().storage());
-            Privileges.require(
-                    caller, id.get().owner().map(owner -> "/vms/" + owner).orElse("/"), "VM.Backup");
-        }
-        try {
-            return host.volumes()
-                    .find(name)
-                    .map(Volume::path)
-                    .filter(Files::isRegularFile)
-                    .orElseThrow(() -> guest.error(
-                            Kind.INVALID,
-                            "the archive " + name + " does not exist on node "
-                                    + host.files().node()));
-        } catch (StorageException e) {
-            throw guest.error(Kind.INVALID, e);
-        }
     }
 
     private Blueprint read(ArchiveReader archive) throws GuestException, IOException {
@@ -143,8 +163,8 @@ final class Restoration {
         boolean saved = archive.has(VolumeStreams.entry(disk.key(), false))
                 || archive.has(VolumeStreams.entry(disk.key(), true));
         if (disk.isCloudInit() || (Disks.hasData(disk) && saved)) {
-            claim.privileges().requireSpace(storageOf(disk));
-            claim.volumes().requireStorage(disk, storageOf(disk));
+            target.privileges().requireSpace(storageOf(disk));
+            target.volumes().requireStorage(disk, storageOf(disk));
         } else if (guest.isVm() && disk.isCdrom()) {
             if (!isUsable(disk)) {
                 notes.add(disk.key() + ": ejected " + disk.volume() + ", which is not available");
@@ -158,7 +178,7 @@ final class Restoration {
 
     private boolean isUsable(GuestDisk medium) throws InterruptedException {
         try {
-            claim.privileges().requireVolume(medium, false);
+            target.privileges().requireVolume(medium, false);
             return host.volumes().find(medium.volume()).isPresent();
         } catch (GuestException | StorageException _) {
             return false;
@@ -171,9 +191,9 @@ final class Restoration {
         if (!guest.isVm()) {
             settings.putIfAbsent("unprivileged", "0");
         }
-        claim.privileges().requireCreation(settings);
+        target.privileges().requireCreation(settings);
         if (!blueprint.spec().raw().isEmpty()) {
-            claim.privileges().requireRoot("restore a container with raw LXC keys");
+            target.privileges().requireRoot("restore a container with raw LXC keys");
         }
     }
 
@@ -182,7 +202,7 @@ final class Restoration {
     }
 
     String submit(GuestTasks tasks) throws GuestException, InterruptedException {
-        return claim.submit(tasks, "restore", guest, this::extract, completion);
+        return target.submit(tasks, this::extract);
     }
 
     private Blueprint extract(Consumer<String> log) throws GuestException, InterruptedException {
@@ -190,16 +210,16 @@ final class Restoration {
         try (var archive = new ArchiveReader(file)) {
             for (var disk : blueprint.disks()) {
                 if (disk.isCloudInit()) {
-                    blueprint.set(claim.volumes().addCloudInit(disk, storageOf(disk), log));
+                    blueprint.set(target.volumes().addCloudInit(disk, storageOf(disk), log));
                 } else if (Disks.hasData(disk)) {
                     boolean directory = archive.has(VolumeStreams.entry(disk.key(), true));
                     long bytes =
                             directory ? 0 : disk.size().orElseThrow(() -> new IOException(disk.key() + " has no size"));
-                    var format = claim.volumes()
+                    var format = target.volumes()
                             .formatOn(
                                     storageOf(disk),
                                     disk.volumeId().flatMap(VolumeId::format).orElse("raw"));
-                    var volume = claim.volumes().add(disk, storageOf(disk), format, bytes, log);
+                    var volume = target.volumes().add(disk, storageOf(disk), format, bytes, log);
                     archive.read(
                             VolumeStreams.entry(disk.key(), directory),
                             in -> streams.load(in, volume, new Transfer(bytesPerSecond, log)));

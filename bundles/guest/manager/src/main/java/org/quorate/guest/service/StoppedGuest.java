@@ -54,6 +54,10 @@ record StoppedGuest(GuestHost host, ReservedGuest reserved, GuestFile file) impl
 
     /** Logs the parts of the guest that a {@link Blueprint} omits. */
     void reportOmissions(Consumer<String> log) {
+        reportOmissions(file, log);
+    }
+
+    static void reportOmissions(GuestFile file, Consumer<String> log) {
         var config = file.config();
         Disks.live(config).stream()
                 .filter(GuestDisk::isUnused)

@@ -74,8 +74,8 @@ class GuestBackupTest {
         assertThat(node.create(ROOT, "qemu", 102, "archive=" + archive, "unique=1"))
                 .isEqualTo("OK");
         assertThat(node.config(102)).contains("e1000=").doesNotContain("00:00:01");
-        assertThatThrownBy(() -> node.create(ROOT, "qemu", 100, "archive=" + archive, "force=1"))
-                .hasMessageContaining("already exists");
+        assertThatThrownBy(() -> node.create(ROOT, "qemu", 100, "archive=" + archive))
+                .hasMessageContainingAll("already exists", "--force 1");
         assertThatThrownBy(() -> node.create(ROOT, "lxc", 103, "ostemplate=" + archive, "restore=1"))
                 .hasMessageContaining("use 'qmrestore'");
     }
@@ -91,18 +91,23 @@ class GuestBackupTest {
             var damaged = position % 50 == 0 ? Arrays.copyOf(intact, position + 1) : intact.clone();
             damaged[position] ^= (byte) (1 << (position % 8));
             node.volumes.write(archive, damaged);
+            var verified = node.await(node.manager.verifyBackup(ROOT, parameters("archive=" + archive)));
+            var marker = Path.of(node.volumes.path(archive) + ".damaged");
+            assertThat(Files.exists(marker)).as(verified).isEqualTo(!verified.equals("OK"));
             String result;
             try {
                 result = node.create(ROOT, "qemu", 101, "archive=" + archive);
             } catch (GuestException e) {
                 result = String.valueOf(e.getMessage());
             }
+            assertThat(result.equals("OK")).as(result).isEqualTo(verified.equals("OK"));
             if (result.equals("OK")) {
                 assertThat(node.volumes.path(RESTORED)).hasBinaryContent(data);
                 assertThat(node.config(101)).contains("name: web", RESTORED);
                 node.destroy(101);
             } else {
                 assertThat(result).contains("cannot restore", archive);
+                assertThat(verified).contains(Files.readString(marker).strip());
                 refused++;
             }
             assertThat(node.config(101)).isEmpty();
@@ -117,6 +122,10 @@ class GuestBackupTest {
         var tenant = user("VM.Allocate /vms/101", "VM.Backup /vms/101", "Datastore.AllocateSpace /storage/local");
         assertThatThrownBy(() -> node.manager.backUp(tenant, parameters("vmid=100")))
                 .hasMessageContaining("/vms/100, VM.Backup");
+        assertThatThrownBy(() -> node.manager.verifyBackup(tenant, parameters(archive)))
+                .hasMessageContaining("/vms/100, VM.Backup");
+        assertThatThrownBy(() -> node.create(tenant, "qemu", 100, archive, "force=1"))
+                .hasMessageContaining("/vms/100, VM.Allocate|VM.Backup");
         assertThatThrownBy(() -> node.create(tenant, "qemu", 101, archive)).hasMessageContaining("/vms/100, VM.Backup");
         assertThatThrownBy(() -> node.create(user("*"), "qemu", 101, archive))
                 .hasMessageContaining("only root@pam may change args");
@@ -136,9 +145,6 @@ class GuestBackupTest {
                 .singleElement()
                 .asString()
                 .matches("vzdump-qemu-101-.*\\.qva");
-        node.power(101, "start");
-        assertThatThrownBy(() -> node.manager.backUp(ROOT, parameters("vmid=101")))
-                .hasMessageContaining("needs a stopped guest");
     }
 
     @Test

@@ -73,14 +73,14 @@ public final class AllGuestsOperations implements OperationProvider {
     }
 
     @Operation(
-            "Back up stopped guests of this node, each to one archive.\nThis is the program vzdump. Restore with qmrestore or pct restore.")
+            "Back up running or stopped guests of this node, each to one archive.\nThis is the program vzdump. Restore with qmrestore or pct restore.")
     @Route("POST /nodes/{node}/vzdump")
     @Command(value = "guest backup {vmid...}", view = "follow")
     @Allowed(Allowed.USERS)
     @Unsupported("""
             exclude-path fleecing ionice=7 lockwait=180 mailnotification=always mailto
             notification-mode=auto pbs-change-detection-mode performance pigz=0 quiet=0
-            script stdexcludes=1 stdout=0 stop=0 stopwait=10 tmpdir zstd=1""")
+            script stdexcludes=1 stdout=0 stop=0 zstd=1""")
     public String backUp(
             OperationContext context,
             @Field(value = "guest IDs", optional = true) List<String> vmid,
@@ -90,6 +90,22 @@ public final class AllGuestsOperations implements OperationProvider {
                 context,
                 ImageOperations.with(options, Map.of("vmid", String.join(",", vmid))),
                 values -> services.guests().backUp(context.caller(), values));
+    }
+
+    @Operation(
+            "Read a whole archive of vzdump, and check its checksums.\nA failure marks the archive as damaged, and a later success removes the mark.")
+    @Route("POST /nodes/{node}/vzdump/verify")
+    @Command(value = "guest verify-backup {archive}", view = "follow")
+    @Allowed(Allowed.USERS)
+    public String verifyBackup(
+            OperationContext context,
+            @Field(value = "volume ID or path of the archive", longest = 4096) String archive,
+            @Keys(GuestOptions.BANDWIDTH) OpenParameters options)
+            throws InterruptedException {
+        return GuestServices.call(
+                context,
+                ImageOperations.with(options, Map.of("archive", archive)),
+                values -> services.guests().verifyBackup(context.caller(), values));
     }
 
     @Operation("List the guests of the cluster that no enabled backup job selects.")

@@ -81,7 +81,9 @@ final class GuestOptions {
             storage STORAGE: storage with the content type backup (default: local)
             dumpdir DIRECTORY: write to this directory instead
             compress METHOD: 1, gzip, lzo and zstd all select Deflate (default: 0)
-            mode MODE: snapshot, suspend or stop; the guest must be stopped in each""";
+            mode MODE: snapshot, suspend or stop, for a running guest (default: snapshot)
+            stopwait MINUTES: how long to wait for a guest's shutdown (default: 10)
+            tmpdir DIRECTORY: place for temporary data (default: alongside each volume)""";
     static final String RETENTION = """
             prune-backups RETENTION: archives to keep, such as keep-last=3,keep-weekly=4 (default: from the storage)
             maxfiles COUNT: deprecated; the same as keep-last
@@ -90,6 +92,7 @@ final class GuestOptions {
             notes-template TEXT: notes, with {{guestname}}, {{vmid}}, {{node}} and {{cluster}}""";
     static final String RESTORE = """
             storage STORAGE: storage for all volumes (default: the original one of each)
+            force: overwrite a stopped guest with this ID
             unique: generate new MAC addresses and a new SMBIOS UUID
             pool POOL: add the guest to this pool
             start: start the guest afterwards""";

@@ -60,7 +60,7 @@ public abstract class ImageOperations extends GuestOperations {
     }
 
     @Operation(
-            "Create a $KIND from an archive of vzdump.\nThe guest ID must be unused. Keys of the configuration file replace those of the archive.")
+            "Create a $KIND from an archive of vzdump.\nThe guest ID must be unused, unless --force is given. Keys of the configuration file replace those of the archive.")
     @Command(value = "$NOUN|$PROGRAM restore $RESTORE", view = "follow")
     public String restore(
             Target guest,

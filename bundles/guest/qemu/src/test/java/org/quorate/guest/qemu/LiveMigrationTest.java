@@ -231,7 +231,8 @@ class LiveMigrationTest {
     void aMigrationWithSharedDisksCancelsABackup() throws Exception {
         startWriting("scsi0");
         copies.clear();
-        try (var snapshot = new QemuImages(source).capture(ID, DiskImages.BACKUP, List.of(replicationSource("scsi0")))) {
+        try (var snapshot =
+                new QemuImages(source).capture(ID, DiskImages.BACKUP, List.of(replicationSource("scsi0")))) {
             migrate(0, log::add);
             assertThatThrownBy(() -> snapshot.image("scsi0").read(0, MIB)).hasMessageContaining("by a migration");
         }

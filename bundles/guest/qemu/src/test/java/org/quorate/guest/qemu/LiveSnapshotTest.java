@@ -331,6 +331,28 @@ class LiveSnapshotTest {
         assertThat(images.holder(ID)).isEmpty();
     }
 
+    /** A logical volume is a link to a block device. */
+    @Test
+    void aBlockDeviceIsReadAtOnePointInTime() throws Exception {
+        assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "loop devices");
+        var file = BusyGuest.DISK.disk(directory.resolve("disk"), BYTES).path();
+        var device = Debian13.output(List.of("losetup", "--find", "--show", file.toString()))
+                .strip();
+        try {
+            var disk = TinyGuest.volume(Files.createSymbolicLink(directory.resolve("volume"), Path.of(device)), "raw");
+            machines.launch(spec("virtio0: test:d,iothread=1", Map.of("virtio0", disk)), Launch.running(), _ -> {});
+            BusyGuest.awaitProgress(machines);
+            try (var snapshot = backUp(Map.of("virtio0", disk), directory)) {
+                int counter = counter(snapshot, "virtio0");
+                BusyGuest.awaitProgress(machines);
+                assertThat(counter(snapshot, "virtio0")).isPositive().isEqualTo(counter);
+            }
+            assertNothingRemains();
+        } finally {
+            Debian13.output(List.of("losetup", "--detach", device)); // Takes effect when QEMU has exited.
+        }
+    }
+
     /** A node of release 0.3.0 that is killed during a run leaves these objects. */
     @Test
     void theSnapshotOfAnEarlierReleaseIsRemoved() throws Exception {

@@ -23,10 +23,10 @@ public final class JobsConfig {
     /** The keys that are parameters of each guest's backup. */
     private static final KeySchema PARAMETERS = KeySchema.EMPTY
             .optional(ValueType.matching(StorageConfig.ID, "a storage ID"), "storage")
-            .optional(ValueType.matching("/.*", "an absolute path"), "dumpdir")
+            .optional(ValueType.matching("/.*", "an absolute path"), "dumpdir", "tmpdir")
             .optional(ValueType.oneOf("snapshot", "suspend", "stop"), "mode")
             .optional(ValueType.oneOf("0", "1", "gzip", "lzo", "zstd"), "compress")
-            .optional(ValueType.INTEGER, "bwlimit", Retention.MAX_FILES)
+            .optional(ValueType.INTEGER, "bwlimit", "stopwait", Retention.MAX_FILES)
             .optional(Retention.TYPE, Retention.KEY)
             .optional(ValueType.BOOLEAN, "remove", "protected")
             .optional(NotesTemplate.TYPE, NotesTemplate.KEY);
@@ -39,10 +39,9 @@ public final class JobsConfig {
             .optional(ValueType.TEXT, "comment");
 
     /** The keys of a job, including those that only Proxmox VE applies. */
-    public static final KeySchema KEYS = APPLIED.optional(
-                    ValueType.INTEGER, "ionice", "lockwait", "pigz", "stopwait", "zstd")
+    public static final KeySchema KEYS = APPLIED.optional(ValueType.INTEGER, "ionice", "lockwait", "pigz", "zstd")
             .optional(ValueType.BOOLEAN, "quiet", "stdexcludes", "stop")
-            .optional(ValueType.STRING, EXCLUDE_PATH, "mailto", "script", "tmpdir")
+            .optional(ValueType.STRING, EXCLUDE_PATH, "mailto", "script")
             .optional(ValueType.oneOf("always", "failure"), "mailnotification")
             .optional(ValueType.oneOf("auto", "legacy-sendmail", "notification-system"), "notification-mode")
             .optional(ValueType.oneOf("legacy", "data", "metadata"), "pbs-change-detection-mode")
@@ -74,7 +73,6 @@ public final class JobsConfig {
             "stdexcludes 0",
             "stdexcludes 1",
             "stop 0",
-            "stopwait 10",
             "zstd 1");
 
     /** A section of the type {@value #TYPE}. */

@@ -47,6 +47,7 @@ final class LiveSnapshot implements DiskSnapshot {
 
     /** By the name of the node that they read. */
     private final Map<String, NbdClient> clients = new HashMap<>();
+
     private final Map<String, DiskImage> images = new HashMap<>();
     private final List<Scratch> scratches = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -153,12 +154,20 @@ final class LiveSnapshot implements DiskSnapshot {
             }
             var view = open(Overlays.view(key), bitmap);
             var scratch = scratch(key).isPresent() ? open(Overlays.scratch(key), Optional.empty()) : null;
-            images.put(key, new SnapshotImage(view, Optional.ofNullable(scratch), () -> lastRead = System.nanoTime(), e -> explain(key, e)));
+            images.put(
+                    key,
+                    new SnapshotImage(
+                            view,
+                            Optional.ofNullable(scratch),
+                            () -> lastRead = System.nanoTime(),
+                            e -> explain(key, e)));
         }
     }
 
     private void connect(String node, DiskImages.Source disk, Path socket) throws IOException {
-        clients.put(node, new NbdClient(disk.volume().id(), SocketChannel.open(UnixDomainSocketAddress.of(socket)), () -> {}));
+        clients.put(
+                node,
+                new NbdClient(disk.volume().id(), SocketChannel.open(UnixDomainSocketAddress.of(socket)), () -> {}));
     }
 
     private NbdClient open(String node, Optional<String> bitmap) throws IOException, InterruptedException {
@@ -250,7 +259,9 @@ final class LiveSnapshot implements DiskSnapshot {
 
     @Override
     public Optional<BitSet> changes(String key) throws IOException {
-        return key.equals(Tpm.KEY) ? Optional.empty() : client(Overlays.view(key)).dirtyBlocks(BLOCK_BYTES);
+        return key.equals(Tpm.KEY)
+                ? Optional.empty()
+                : client(Overlays.view(key)).dirtyBlocks(BLOCK_BYTES);
     }
 
     /** A broken view fails every read, so whatever was read is valid. This detects that the VM may have changed in other ways. */
