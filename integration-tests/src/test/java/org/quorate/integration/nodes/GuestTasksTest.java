@@ -6,6 +6,7 @@ import static org.quorate.integration.nodes.QemuMonitor.find;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stops tasks, presses keys and fills a disk, on real nodes and QEMU. The guests are boot sectors. */
+/** Stops tasks, presses keys and fills a disk, on real nodes with QEMU and LXC. The VMs run boot sectors. */
 @Tag("system")
 @SharesCluster
 class GuestTasksTest {
@@ -41,7 +42,7 @@ class GuestTasksTest {
                 cluster.file(1, "storage.cfg"), """
                 dir: local
                 \tpath /var/lib/vz
-                \tcontent images,backup
+                \tcontent images,rootdir,vztmpl,backup
 
                 dir: second
                 \tpath /second
@@ -192,6 +193,42 @@ class GuestTasksTest {
             cluster.killGuests();
             new Program(Path.of("umount")).run("-l", small.toString());
         }
+    }
+
+    @Test
+    void aContainerRunsInADirectoryThatOtherUsersCannotEnter() throws Exception {
+        Requires.programs("lxc-start", "busybox");
+        var local = cluster.home(1).resolve("disks/var/lib/vz");
+        var template = Files.createDirectories(local.resolve("template/cache")).resolve("tiny.tar.gz");
+        var built = new Program(Path.of("sh"))
+                .run(
+                        "-ec",
+                        """
+                cd "$0"; chmod 755 .; mkdir bin sbin etc proc sys dev
+                cp "$(command -v busybox)" bin; ln -s busybox bin/sh; ln -s ../bin/busybox sbin/init
+                echo '::sysinit:/bin/sh -c "echo boot > /boots"' > etc/inittab
+                tar -czf "$1" .
+                """,
+                        Files.createDirectory(directory.resolve("root")).toString(),
+                        template.toString());
+        assertThat(built.exitCode()).as(built.toString()).isZero();
+        run("pct create 440 local:vztmpl/tiny.tar.gz --rootfs local:0 --unprivileged 0 --ostype unmanaged");
+        var root = local.resolve("images/440/subvol-440-disk-0.subvol");
+        try {
+            run("pct start 440");
+            Await.until("the container has booted", () -> Files.exists(root.resolve("boots")));
+            assertThat(run("pct set 440 --swap 16")).contains("pending: swap; apply with 'pct reboot 440'");
+        } finally {
+            cluster.shell(1, "pct stop 440");
+        }
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root)))
+                .isEqualTo("rwxr-xr-x");
+        var read = new Program(Path.of("sh"))
+                .run(
+                        "-c",
+                        "cd \"$0\" && setpriv --reuid 65534 --regid 65534 --clear-groups sh -c 'ls; cat 440/subvol-440-disk-0.subvol/boots'",
+                        local.resolve("images").toString());
+        assertThat(read.toString()).contains("440\n", "boots: Permission denied");
     }
 
     /** Runs a command, and stops its task once that has logged a text. */

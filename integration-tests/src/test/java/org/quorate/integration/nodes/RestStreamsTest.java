@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,11 +166,21 @@ class RestStreamsTest {
     @Test
     void onlyItsOwnerOrAnAdministratorStopsAnUpload() throws Exception {
         var output = directory.resolve("stopped");
+        var pipe = directory.resolve("pipe");
+        new Program(Path.of("mkfifo")).run(pipe.toString());
         try (var owner = as(uploader);
                 var other = as(token("other", ""))) {
             for (var api : List.of(owner, root)) {
-                var slow = CURL.start(output, curl(uploader, "n2/files", "--limit-rate 20k " + iso("stopped.iso")));
+                var body = new RandomAccessFile(pipe.toFile(), "rw");
+                var slow = CURL.start(
+                        output,
+                        curl(
+                                uploader,
+                                "n2/files",
+                                "-X POST -H Content-Type:application/octet-stream --url-query content=iso --url-query filename=stopped.iso -T "
+                                        + pipe));
                 try {
+                    body.write(new byte[32 << 10]);
                     Await.until("the upload has begun", () -> drafts() == 1);
                     var running = expect(200, root, "GET nodes/n2/tasks?source=active&typefilter=imgcopy", "");
                     var stop = "DELETE nodes/n2/tasks/" + field("upid", running);
@@ -177,8 +188,11 @@ class RestStreamsTest {
                     assertThat(expect(200, api, stop, "")).isEqualTo("{\"data\":null}");
                     assertThat(outcome(running)).startsWith("stopped by root@pam");
                     assertThat(drafts()).isZero();
+                    body.close();
                     slow.waitFor();
+                    assertThat(output).content().contains("the upload was stopped by root@pam");
                 } finally {
+                    body.close();
                     slow.destroyForcibly().waitFor();
                 }
             }

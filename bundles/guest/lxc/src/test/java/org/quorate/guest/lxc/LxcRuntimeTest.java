@@ -97,6 +97,16 @@ class LxcRuntimeTest {
         runtime().stop(ID);
     }
 
+    @Test
+    void anUnprivilegedContainerStartsFromADirectoryBelowAPrivateOne() throws Exception {
+        settings.put("unprivileged", "1");
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x---"));
+        subvolume("rootfs", "");
+        install();
+        start();
+        assertThat(enter("stat -c %u:%a /")).isEqualTo("0:755\n");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0", "1"})
     void runsAContainer(String unprivileged) throws Exception {

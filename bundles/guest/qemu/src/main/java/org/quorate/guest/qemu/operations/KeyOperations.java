@@ -87,7 +87,7 @@ public final class KeyOperations implements OperationProvider {
     }
 
     private static List<Map<String, Object>> parse(String combination) {
-        return Stream.of(combination.split("-"))
+        return Stream.of(combination.split("-", -1))
                 .map(key -> key.startsWith("0x")
                         ? Map.<String, Object>of("type", "number", "data", Integer.decode(key))
                         : Map.<String, Object>of("type", "qcode", "data", key.equals("<") ? "less" : key))
