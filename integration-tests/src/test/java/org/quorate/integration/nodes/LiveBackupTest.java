@@ -28,6 +28,10 @@ class LiveBackupTest {
     /** A boot sector that counts timer ticks at address 0x500, and writes each count to the second sector of its disk. */
     private static final String WRITER = "31c08ed88ec0fb" + "f466ff060005" + "b80103b90200b600bb0005cd13" + "ebeb";
 
+    /** Counts likewise without writing, and obeys the power button. */
+    private static final String OBEDIENT =
+            "31c08ed8ba0206b80001effbf466ff060005baf803b00aeeba0006edf6c40174ebb204b80020efebe3";
+
     /** With {@link #SLOW}, a backup would take two minutes. */
     private static final int DISK_BYTES = 128 << 20;
 
@@ -92,6 +96,21 @@ class LiveBackupTest {
                 .noneMatch(line -> old.contains(line.split(" ", 2)[0]));
         run(1, "qm", "start 140");
         awaitWriting(1, 140);
+    }
+
+    @Test
+    void inModeStopAVmRunsAgainWhileItsArchiveIsWritten() throws Exception {
+        var image = Files.readAllBytes(directory.resolve("writer.raw"));
+        System.arraycopy(HexFormat.of().parseHex(OBEDIENT), 0, image, 0, OBEDIENT.length() / 2);
+        var file = Files.write(directory.resolve("obedient.raw"), image);
+        run(1, "qm", "create 145 --memory 32 --kvm 0 --ide0 local:0,format=raw,import-from=" + file);
+        run(1, "qm", "start 145");
+        awaitWriting(1, 145);
+        var log = run(1, "guest", "backup 145 --mode stop");
+        assertThat(log).containsSubsequence("shutting down", "took a snapshot", "started again", "ide0: saving");
+        awaitClean(1, 145);
+        run(1, "qm", "restore " + find("created (\\S+)", log) + " 155");
+        assertThat(Files.mismatch(path(155, "ide0"), file)).isNegative();
     }
 
     @Test

@@ -69,12 +69,7 @@ final class Ordeal {
      * @param complete whether to include backup, cloning and an interrupted migration, which cost two further boots and a restart of a node
      */
     void run(boolean complete) {
-        forEach(vm -> {
-            n1.run("qm start " + vm.id);
-            vm.guest.awaitProgress();
-            lowerPriority(vm, n1);
-            vm.image = vm.guest.imageChecksum();
-        });
+        start();
         if (complete) {
             forEach(this::returnToALiveBackup);
             forEach(this::replaceWithACopy);
@@ -86,6 +81,21 @@ final class Ordeal {
         forEach(this::grow);
         failOver();
         failBack();
+    }
+
+    /** Runs only the backups of the running guests. They stay on n1. */
+    void runLiveBackups() {
+        start();
+        forEach(this::returnToALiveBackup);
+    }
+
+    private void start() {
+        forEach(vm -> {
+            n1.run("qm start " + vm.id);
+            vm.guest.awaitProgress();
+            lowerPriority(vm, n1);
+            vm.image = vm.guest.imageChecksum();
+        });
     }
 
     /** Backs a guest up while it writes, and restores that archive over it. The writer accepts only a prefix of its writes. */
