@@ -30,18 +30,34 @@ function nextRun(job: Job): string {
   if (formOf(job).enabled === '0') {
     return 'Disabled';
   }
-  return job['next-run'] ? time(job['next-run']) : 'Never';
+  return job['next-run'] ? `Next run ${time(job['next-run'])}` : 'No further run';
+}
+
+/** A column with a detail below each value. */
+function column(title: string, value: (job: Job) => string | undefined, detail: (job: Job) => string | undefined): Column<Job> {
+  const cell = (job: Job) => (
+    <>
+      {value(job)}
+      {detail(job) && <p class="quiet">{detail(job)}</p>}
+    </>
+  );
+  return { title, wrap: true, value, cell };
 }
 
 const COLUMNS: Column<Job>[] = [
-  { title: 'Job', value: (job) => job.id },
-  { title: 'Schedule', value: (job) => formOf(job).schedule },
-  { title: 'Next run', value: nextRun },
-  { title: 'Guests', wrap: true, value: describeSelection },
-  { title: 'Target', value: (job) => formOf(job).dumpdir ?? formOf(job).storage ?? 'local' },
-  { title: 'Retention', wrap: true, value: (job) => retentionOf(formOf(job)).replaceAll(',', ', ') || 'That of the storage' },
+  column(
+    'Job',
+    (job) => job.id,
+    (job) => formOf(job).comment,
+  ),
+  column('Schedule', (job) => formOf(job).schedule, nextRun),
+  column(
+    'Guests',
+    describeSelection,
+    (job) =>
+      `To ${formOf(job).dumpdir ?? formOf(job).storage ?? 'local'}, ${retentionOf(formOf(job)).replaceAll(',', ', ') || 'with its retention'}`,
+  ),
   { title: 'State', wrap: true, cell: (job) => <State job={job} /> },
-  { title: 'Comment', wrap: true, value: (job) => formOf(job).comment },
 ];
 
 function Uncovered(): VNode | null {

@@ -7,6 +7,7 @@ import { link } from '../../frame/links';
 import { Action } from '../../ui/Action';
 import { Command } from '../../ui/Copy';
 import { Loaded, Section } from '../../ui/Layout';
+import { Status } from '../../ui/Status';
 import { Table, type Column } from '../../ui/Table';
 import { bytes, time } from '../../ui/format';
 import { ArchiveActions, Prune } from '../backup/ArchiveActions';
@@ -15,7 +16,22 @@ import { Upload } from './Upload';
 import { storagePath, type Volume } from './choices';
 
 const COLUMNS: Column<Volume>[] = [
-  { title: 'Volume', wrap: true, value: (volume) => volume.volid },
+  {
+    title: 'Volume',
+    wrap: true,
+    value: ({ volid, notes = '' }) => `${volid} ${notes}`,
+    cell: (volume) => (
+      <>
+        {volume.volid}
+        {volume.protected ? (
+          <p>
+            <Status tone="good">Protected</Status>
+          </p>
+        ) : null}
+        {volume.notes && <p class="quiet">{volume.notes}</p>}
+      </>
+    ),
+  },
   { title: 'Content', value: (volume) => volume.content },
   { title: 'Format', value: (volume) => volume.format },
   { title: 'Size', value: (volume) => volume.size, cell: (volume) => bytes(volume.size) },
@@ -25,8 +41,6 @@ const COLUMNS: Column<Volume>[] = [
     cell: ({ vmid }) => vmid && <a href={link(['guest', String(vmid)])}>{vmid}</a>,
   },
   { title: 'Created', value: (volume) => time(volume.ctime) },
-  { title: 'Protected', value: (volume) => (volume.protected ? 'Yes' : '') },
-  { title: 'Notes', wrap: true, value: (volume) => volume.notes },
 ];
 
 /** The volumes of a storage, or only the backups of one guest or of all. */
@@ -53,7 +67,7 @@ export function Volumes({ storage, backupsOf }: { storage: StorageResource; back
           <Table
             label={`Volumes on ${storage.storage}`}
             rows={rows}
-            columns={COLUMNS}
+            columns={backupsOf ? COLUMNS.filter(({ title }) => title !== 'Content' && title !== 'Format') : COLUMNS}
             id={(volume) => volume.volid}
             empty={backupsOf ? 'No backups.' : 'No volumes.'}
             filter={typeof backupsOf !== 'number'}

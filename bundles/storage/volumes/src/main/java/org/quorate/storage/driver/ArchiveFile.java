@@ -3,6 +3,7 @@ package org.quorate.storage.driver;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -46,6 +47,11 @@ public record ArchiveFile(Path path) {
             return zip.getEntry(LAST_ENTRY) != null && !isDamaged();
         } catch (ZipException | EOFException | NoSuchFileException _) {
             return false;
+        } catch (FileNotFoundException e) {
+            if (Files.notExists(path)) {
+                return false; // Another node has just removed it.
+            }
+            throw e;
         }
     }
 
