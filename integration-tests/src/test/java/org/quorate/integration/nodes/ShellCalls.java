@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -19,12 +20,17 @@ import org.quorate.shell.wire.ShellSocket;
 
 /** Runs commands over the shell socket of a node, as {@code quorate shell -c} does, without starting a JVM for each. */
 public final class ShellCalls {
-    private static final long TIMEOUT_SECONDS = 120;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private ShellCalls() {}
 
     /** Runs a command without input. If the node does not listen, the program takes over: it waits for a starting node, or reports the reason. */
     public static Program.Result run(Path home, String command) throws IOException, InterruptedException {
+        return run(home, command, TIMEOUT);
+    }
+
+    /** Runs a command that may take longer than usual. */
+    static Program.Result run(Path home, String command, Duration timeout) throws IOException, InterruptedException {
         FrameChannel connected;
         try {
             connected = ShellSocket.connect(home.resolve("run"));
@@ -36,7 +42,7 @@ public final class ShellCalls {
             var call = new FutureTask<>(
                     () -> exchange(channel, Hello.command(command).bySystemUser(), "", output, output));
             Thread.startVirtualThread(call);
-            int exitCode = call.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            int exitCode = call.get(timeout.toSeconds(), TimeUnit.SECONDS);
             return new Program.Result(exitCode, output.toString(UTF_8));
         } catch (ExecutionException e) {
             return new Program.Result(

@@ -26,9 +26,23 @@ public interface Storages {
      */
     List<ListedVolume> content(String storage) throws StorageException, InterruptedException;
 
-    /** Throws unless a volume exists and neither a guest's configuration nor a process uses it. Needs quorum. */
+    /** Throws unless a volume exists and no guest's configuration, process or operation uses it. Needs quorum. */
     void requireUnused(String volume) throws StorageException, InterruptedException;
 
     /** Performs the check of {@link #requireUnused}, and deletes the volume and its data. */
     void freeUnused(String volume) throws StorageException, InterruptedException;
+
+    /** Lists the claims of all nodes on shared storage. The default knows none. */
+    default List<ClaimedVolume> claims() throws StorageException {
+        return List.of();
+    }
+
+    /**
+     * Deletes the claims of a node that is offline, on the operator's word that it is off. Needs quorum.
+     *
+     * @return the number of claims
+     */
+    default int releaseClaims(String node) throws StorageException, InterruptedException {
+        throw new StorageException("cannot release claims; update the bundle org.quorate.storage");
+    }
 }

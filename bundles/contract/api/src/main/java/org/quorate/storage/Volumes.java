@@ -1,14 +1,18 @@
 package org.quorate.storage;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * Manages the volumes of the storage in {@code storage.cfg} on this node. The caller must have authorized each operation. An OSGi
  * service; thread safe. Methods mount a storage if necessary, and may block on it.
+ *
+ * <p>Each change holds a {@linkplain VolumeClaim claim} for the volume's owner on this node, and fails if another user has a conflicting one.
  */
 @ProviderType
 public interface Volumes {
@@ -124,6 +128,41 @@ public interface Volumes {
      */
     default Path directory(String storage, String content) throws StorageException, InterruptedException {
         throw unsupported("write to storage '" + storage + "'");
+    }
+
+    /**
+     * Compares the data that a guest sees on two active volumes, without a timeout. Call this before deleting the source of a {@link #copy}.
+     *
+     * @throws StorageException also if they differ
+     */
+    default void verify(Volume source, Volume copy, Consumer<String> log)
+            throws StorageException, InterruptedException {
+        throw unsupported("verify " + copy.id());
+    }
+
+    /** Returns the guard for a caller that fills a volume itself. The default checks nothing. */
+    default SpaceGuard spaceGuard(String volume) throws StorageException {
+        return () -> {};
+    }
+
+    /**
+     * Begins the claims of an operation on a guest that the caller has reserved. Does not block. The default claims nothing.
+     *
+     * @param operation names the operation in the refusals that others get
+     */
+    default VolumeClaim claim(long guest, String operation) {
+        return new UncheckedClaim(this, guest);
+    }
+
+    /** Adds claims for {@link VolumeClaim.Use#RUN} without any check, for a process that exists or arrives by migration. Does not block. */
+    default void markRunning(long guest, Collection<String> volumes) throws StorageException {}
+
+    /** Ends a guest's claims for {@link VolumeClaim.Use#RUN}, once it has no process on this node. Does not block. */
+    default void markStopped(long guest) {}
+
+    /** Returns the guests that have claims for {@link VolumeClaim.Use#RUN} on this node. Does not block. */
+    default Set<Long> markedRunning() {
+        return Set.of();
     }
 
     private static StorageException unsupported(String action) {

@@ -80,6 +80,13 @@ public interface GuestRuntime {
     }
 
     /**
+     * Throws unless a running guest uses a volume under a key. It does not if its configuration was edited after the start. The default accepts.
+     *
+     * @param guest has the active volume of the key
+     */
+    default void requireInUse(GuestSpec guest, String key) throws GuestException, InterruptedException {}
+
+    /**
      * Makes the new space of a grown volume available to a running or stopped guest. The default refuses.
      *
      * @param guest has the active volume of the key

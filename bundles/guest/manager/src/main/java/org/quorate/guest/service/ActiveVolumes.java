@@ -61,7 +61,8 @@ record ActiveVolumes(Path directory) {
         }
     }
 
-    private List<String> read(GuestId guest) throws GuestException {
+    /** Returns the volumes in a guest's record. */
+    List<String> read(GuestId guest) throws GuestException {
         try {
             return Files.readAllLines(file(guest));
         } catch (NoSuchFileException _) {

@@ -54,6 +54,10 @@ record ContainedRuntime(GuestRuntime plugin) {
         run("install", COPY, () -> plugin.install(guest, template, credentials, log));
     }
 
+    void requireInUse(GuestSpec guest, String key) throws GuestException, InterruptedException {
+        run("requireInUse", CHANGE, () -> plugin.requireInUse(guest, key));
+    }
+
     void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
             throws GuestException, InterruptedException {
         run("resize", COPY, () -> plugin.resize(guest, key, bytes, log));

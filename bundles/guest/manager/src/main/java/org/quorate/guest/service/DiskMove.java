@@ -1,6 +1,7 @@
 package org.quorate.guest.service;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.access.Caller;
@@ -8,6 +9,8 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volume;
 import org.quorate.tasks.Cancellation;
 
 /** Performs one request to copy a disk of a stopped guest to another storage or format, and to attach the copy in its place. */
@@ -70,8 +73,10 @@ final class DiskMove {
             var edit = new ConfigEdit(host, stopped.file());
             GuestFile written;
             try {
-                var copy = volumes.addCopy(
-                        disk, storage, format, stopped.reserved().activate(disk), bytesPerSecond, log);
+                var source = stopped.reserved().activate(disk);
+                var copy = volumes.addCopy(disk, storage, format, source, bytesPerSecond, log);
+                verify(source, log);
+                volumes.confirm();
                 stopped.verify();
                 Cancellation.commit("the copy is complete");
                 edit.delete(key, delete, false);
@@ -85,7 +90,27 @@ final class DiskMove {
             }
             host.record(
                     guest, "configured", Severity.INFO, guest + " was configured: " + key + " was moved to " + storage);
+            confirmAgain();
             edit.deleteDiscarded(written, log);
+        }
+    }
+
+    /** Also without {@code delete}, because the operator deletes the source later on the strength of this task. */
+    private void verify(Volume source, Consumer<String> log) throws GuestException, InterruptedException {
+        try {
+            host.volumes()
+                    .verify(source, Objects.requireNonNull(volumes.allocated().get(key)), log);
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, key + ": " + e.getMessage() + "; the disk was not moved");
+        }
+    }
+
+    /** A node of release 0.3.0 sees no claims, and could delete the copy until the configuration named it. */
+    private void confirmAgain() throws GuestException, InterruptedException {
+        try {
+            volumes.confirm();
+        } catch (GuestException e) {
+            throw new GuestException(e.kind(), e.getMessage() + "; the original is kept as an unused disk", e);
         }
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.storage.StorageException;
+import org.quorate.storage.VolumeClaim;
 import org.quorate.storage.Volumes;
 import org.quorate.tree.Author;
 
@@ -76,6 +77,11 @@ record GuestHost(
         return storage.get()
                 .orElseThrow(() -> new StorageException(
                         "node " + files.node() + " has no storage service; start the bundle org.quorate.storage"));
+    }
+
+    /** Returns the volume claims of the operation that has reserved a guest. */
+    VolumeClaim claim(GuestId guest) throws StorageException {
+        return reservations.claim(guest, volumes());
     }
 
     /** Returns the guest's process. One that Proxmox VE has started counts, so that no caller starts the guest a second time. */

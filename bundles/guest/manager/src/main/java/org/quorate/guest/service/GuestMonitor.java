@@ -76,6 +76,7 @@ final class GuestMonitor {
                 return;
             }
         }
+        GuestClaims.dropUnused(host);
         measurements.retain(local);
         found.addAll(failedCleanups.values());
         strays = newStrays;
@@ -104,6 +105,11 @@ final class GuestMonitor {
         }
         var processes = runtime.running();
         processes.forEach(id -> guests.add(new GuestId(type, id)));
+        GuestClaims.restore(
+                host,
+                recorded.stream()
+                        .filter(guest -> guest.type() == type && processes.contains(guest.id()))
+                        .toList());
         var published = measurements.published();
         var ordered = List.copyOf(guests);
         var activities = Overlapping.map(

@@ -9,6 +9,7 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.storage.StorageException;
+import org.quorate.storage.VolumeClaim;
 
 /** The image that the option {@code import-from} of a drive names: an uploaded file, a host path or a stopped guest's disk. */
 record ImportSource(GuestHost host, GuestId guest, GuestDisk source) {
@@ -59,6 +60,7 @@ record ImportSource(GuestHost host, GuestId guest, GuestDisk source) {
         var owner = writer().filter(other -> !other.equals(guest));
         try (var _ = owner.isPresent() ? host.reserve(owner.get(), "import", GuestHost.BUSY_TIMEOUT) : null) {
             check();
+            host.claim(guest).add(List.of(source.volume()), VolumeClaim.Use.READ, log);
             host.active().add(guest, List.of(source.volume()));
             host.volumes().activate(source.volume());
             var image = host.volumes().inspect(source.volume());

@@ -133,6 +133,7 @@ final class NewGuest {
         var written = new ArrayList<String>();
         try {
             var blueprint = builder.build(log);
+            volumes.confirm();
             Cancellation.commit(guest + " is complete");
             var locked = host.files().committed(guest);
             if (blueprint.layout().isPresent()) {

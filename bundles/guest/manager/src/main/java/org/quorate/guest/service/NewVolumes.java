@@ -160,6 +160,8 @@ final class NewVolumes {
                         disk.key(),
                         attach(disk, add(disk, storage, format, bytes, log)).format());
                 blank.add(disk.key());
+            } else {
+                new GuestClaims(host, guest).attach(disk);
             }
         }
         var all = new TreeMap<>(base.settings());
@@ -232,7 +234,7 @@ final class NewVolumes {
                 }
             }
             var name = Optional.of("vm-" + guest.id() + "-cloudinit");
-            var volume = host.volumes().allocate(storage, guest.id(), name, Optional.of("raw"), CloudInit.VOLUME_BYTES);
+            var volume = host.claim(guest).allocate(storage, name, Optional.of("raw"), CloudInit.VOLUME_BYTES);
             register(disk, volume, log);
             return drive.withVolume(volume.id());
         } catch (StorageException e) {
@@ -265,7 +267,7 @@ final class NewVolumes {
         var taken = host.files().find(guest.id()).map(file -> Disks.all(file.config())).orElse(List.of()).stream()
                 .map(GuestDisk::volume)
                 .toList();
-        var volume = host.volumes().allocate(storage, guest.id(), Optional.empty(), format, bytes);
+        var volume = host.claim(guest).allocate(storage, Optional.empty(), format, bytes);
         if (!taken.contains(volume.id())) {
             return volume;
         }
@@ -274,6 +276,11 @@ final class NewVolumes {
         } finally {
             host.volumes().free(volume.id());
         }
+    }
+
+    /** Throws unless the operation still has its claims and its new volumes. Call this before a configuration comes to depend on them. */
+    void confirm() throws GuestException, InterruptedException {
+        new GuestClaims(host, guest).confirm(allocated);
     }
 
     /** Returns the new volumes by key. */

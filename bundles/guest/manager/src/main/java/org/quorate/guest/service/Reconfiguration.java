@@ -130,6 +130,7 @@ final class Reconfiguration {
             GuestFile written;
             try {
                 volumes.allocate(values, next, log);
+                volumes.confirm();
                 Cancellation.commit("it is writing the configuration");
                 apply(edit, media, file, running, changes::add);
                 written = edit.write(changes::add);

@@ -14,11 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.storage.VolumeClaim;
+import org.quorate.storage.Volumes;
 
 /** Lets one operation at a time use a guest on this node. Has no references, so it outlives the replacement of other bundles. */
 @Component(service = Reservations.class)
 public final class Reservations {
     private final Map<Long, Holder> holders = new HashMap<>();
+
+    /** By guest: the volumes that the current operation has claimed. */
+    private final Map<Long, VolumeClaim> claims = new HashMap<>();
 
     /** The threads whose last reservation was cancelled. */
     private final Set<Thread> cancelled = Collections.newSetFromMap(new WeakHashMap<>());
@@ -65,6 +70,16 @@ public final class Reservations {
 
     synchronized Optional<String> holder(GuestId guest) {
         return Optional.ofNullable(holders.get(guest.id())).map(Holder::operation);
+    }
+
+    /** Returns the volume claims of the operation that holds a guest. They end with the reservation. */
+    synchronized VolumeClaim claim(GuestId guest, Volumes volumes) {
+        var operation = holder(guest).orElseThrow(() -> new IllegalStateException(guest + " is not reserved"));
+        return claims.computeIfAbsent(guest.id(), id -> volumes.claim(id, operation));
+    }
+
+    synchronized Optional<VolumeClaim> existingClaim(GuestId guest) {
+        return Optional.ofNullable(claims.get(guest.id()));
     }
 
     /** Records which thread a cancellation interrupts. */
@@ -116,6 +131,7 @@ public final class Reservations {
     }
 
     private synchronized void remove(GuestId guest) {
+        Optional.ofNullable(claims.remove(guest.id())).ifPresent(VolumeClaim::close);
         var held = holders.remove(guest.id());
         if (held != null && held.cancelled() && Thread.currentThread().equals(held.thread())) {
             Thread.interrupted(); // The cancellation must not reach the thread's next job.

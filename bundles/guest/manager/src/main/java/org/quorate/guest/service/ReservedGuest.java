@@ -88,6 +88,7 @@ final class ReservedGuest implements GuestHandle {
         var settings = new TreeMap<>(file.settings());
         overrides.forEach((key, value) -> settings.compute(key, (_, _) -> value.isEmpty() ? null : value));
         requireSupported(file, settings);
+        new GuestClaims(host, guest).receive(settings);
         return activate(file, settings);
     }
 
@@ -112,8 +113,9 @@ final class ReservedGuest implements GuestHandle {
         return new GuestSpec(guest.id(), settings, file.config().current().lxc(), volumes);
     }
 
-    /** Activates one volume. The monitor deactivates it once the guest is stopped and no longer reserved. */
+    /** Claims one volume for reading, and activates it. The monitor deactivates it once the guest is stopped and no longer reserved. */
     Volume activate(GuestDisk disk) throws GuestException, InterruptedException {
+        new GuestClaims(host, guest).read(disk);
         host.active().add(guest, List.of(disk.volume()));
         return activateRecorded(disk);
     }
@@ -222,6 +224,7 @@ final class ReservedGuest implements GuestHandle {
         adoptReplicas(file, log);
         var settings = new TreeMap<>(file.settings());
         settings.putAll(overrides);
+        new GuestClaims(host, guest).start(settings, log);
         var spec = activate(file, settings);
         // Activation can block for minutes, during which the guest can be recovered on another node.
         host.files().committed(guest);
@@ -312,6 +315,7 @@ final class ReservedGuest implements GuestHandle {
                 log.accept(message);
             }
         }
+        host.storage().get().ifPresent(storage -> storage.markStopped(guest.id()));
         host.active().remove(guest);
     }
 

@@ -93,14 +93,16 @@ final class Resizing {
             if (!running) {
                 reserved.adoptReplicas(file, _ -> {});
             }
-            var volume =
-                    host.volumes().resize(disk.volume(), newSize(reserved.activate(disk)), running && guest.isVm());
+            var active = reserved.activate(disk);
+            if (running) {
+                host.runtime(guest.type()).requireInUse(spec(file, active), key);
+            }
+            var volume = host.volumes().resize(disk.volume(), newSize(active), running && guest.isVm());
             var grown = disk.withSize(volume.bytes());
             var size = grown.options().getOrDefault("size", "");
             try {
-                var spec = new GuestSpec(
-                        guest.id(), file.settings(), file.config().current().lxc(), Map.of(key, volume));
-                host.runtime(guest.type()).resize(spec, key, volume.bytes(), log);
+
+                host.runtime(guest.type()).resize(spec(file, volume), key, volume.bytes(), log);
                 reserved.update(Map.of(key, grown.format()));
             } catch (GuestException e) {
                 throw new GuestException(
@@ -112,5 +114,10 @@ final class Resizing {
         } catch (StorageException e) {
             throw guest.error(Kind.FAILED, key + ": " + e.getMessage());
         }
+    }
+
+    private GuestSpec spec(GuestFile file, Volume volume) {
+        return new GuestSpec(
+                guest.id(), file.settings(), file.config().current().lxc(), Map.of(key, volume));
     }
 }

@@ -23,6 +23,7 @@ final class FakeVolumes implements Volumes {
     final Set<String> active = ConcurrentHashMap.newKeySet();
     final Set<String> unmounted = ConcurrentHashMap.newKeySet();
     final Set<String> undeletable = new HashSet<>();
+    final Set<String> corrupt = new HashSet<>();
     volatile Runnable onActivate = () -> {};
 
     volatile Runnable onCopy = () -> {};
@@ -153,6 +154,13 @@ final class FakeVolumes implements Volumes {
     public void copy(Volume source, Volume target, long bytesPerSecond, Consumer<String> log) {
         copies.add(source.id() + " " + target.id());
         onCopy.run();
+    }
+
+    @Override
+    public void verify(Volume source, Volume copy, Consumer<String> log) throws StorageException {
+        if (corrupt.contains(copy.id())) {
+            throw new StorageException("the copy differs from the original");
+        }
     }
 
     @Override

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.quorate.guest.GuestSpec;
 import org.quorate.support.LocalFiles;
 import org.quorate.support.RbdImage;
 
@@ -40,6 +42,29 @@ public final class OpenDisks {
             }
         }
         return disks;
+    }
+
+    /** Throws unless the process has the volume of a key open under that key. Commands address a drive by its key, whatever file it has. */
+    static void require(Qmp qmp, long pid, GuestSpec guest, String key) throws IOException, InterruptedException {
+        var volume = Objects.requireNonNull(guest.volumes().get(key));
+        var open = of(qmp, pid).get(key);
+        if (open == null || !isSameFile(open, volume.path())) {
+            throw new IOException("the configuration names " + volume.id() + ", but the running VM has "
+                    + (open == null ? "no such drive" : open) + "; restart the VM, or restore its configuration");
+        }
+    }
+
+    /** Throws if a drive is larger than a size, to which {@code block_resize} would cut it. */
+    static void requireNotLarger(Qmp qmp, String key, long bytes) throws IOException, InterruptedException {
+        var nodes = qmp.execute("query-named-block-nodes", Map.of("flat", true)).asJsonArray();
+        for (var node : nodes.getValuesAs(JsonObject.class)) {
+            long size =
+                    node.getJsonObject("image").getJsonNumber("virtual-size").longValue();
+            if (node.getString("node-name").equals(Machines.blockNode(key)) && size > bytes) {
+                throw new IOException(
+                        "the running VM sees " + (size >> 20) + " MiB, and a disk cannot shrink; restart the VM");
+            }
+        }
     }
 
     /** QEMU names a node that has no file by its options. */

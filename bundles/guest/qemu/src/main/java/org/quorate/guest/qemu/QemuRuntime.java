@@ -115,12 +115,23 @@ public final class QemuRuntime implements GuestRuntime {
     }
 
     @Override
+    public void requireInUse(GuestSpec guest, String key) throws GuestException, InterruptedException {
+        try (var qmp = machines.monitor(guest.id())) {
+            OpenDisks.require(qmp, machines.pid(guest.id()).orElse(0), guest, key);
+        } catch (IOException e) {
+            throw Machines.failed(guest.id(), "cannot use " + key, e);
+        }
+    }
+
+    @Override
     public void resize(GuestSpec guest, String key, long bytes, Consumer<String> log)
             throws GuestException, InterruptedException {
         if (process(guest.id()).isEmpty()) {
             return;
         }
         try (var qmp = machines.monitor(guest.id())) {
+            OpenDisks.require(qmp, machines.pid(guest.id()).orElse(0), guest, key);
+            OpenDisks.requireNotLarger(qmp, key, bytes);
             // A snapshot would block the change. Its replication run or backup fails.
             Overlays.remove(qmp);
             Exports.activateDisks(qmp, machines.files(guest.id()));

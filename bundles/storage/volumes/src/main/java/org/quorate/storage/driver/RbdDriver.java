@@ -198,14 +198,21 @@ public final class RbdDriver implements StorageDriver {
 
     /** Throws if a client on any machine has an image open for writing. */
     public void requireClosed(String volume, RbdImage image) throws StorageException, InterruptedException {
+        var client = writer(image);
+        if (client.isPresent()) {
+            throw new StorageException("volume " + volume + " is in use by the Ceph client " + client.get()
+                    + "; stop the guest or the program first, or wait 30 seconds if it was killed");
+        }
+    }
+
+    /** Returns the address of a client that has an image open for writing. */
+    public Optional<String> writer(RbdImage image) throws StorageException, InterruptedException {
         var watchers = queryIfPresent(image, "status", image.spec())
                 .map(status -> status.asJsonObject().getJsonArray("watchers"))
                 .orElse(JsonValue.EMPTY_JSON_ARRAY);
-        if (!watchers.isEmpty()) {
-            throw new StorageException("volume " + volume + " is in use by the Ceph client "
-                    + watchers.getJsonObject(0).getString("address")
-                    + "; stop the guest or the program first, or wait 30 seconds if it was killed");
-        }
+        return watchers.getValuesAs(JsonObject.class).stream()
+                .map(watcher -> watcher.getString("address"))
+                .findFirst();
     }
 
     /** Returns whether two storages lead to one image. Equal names can also belong to different clusters. */

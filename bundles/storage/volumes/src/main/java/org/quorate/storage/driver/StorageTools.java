@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.quorate.storage.StorageException;
 import org.quorate.support.ProgramCall;
 import org.quorate.support.ProgramTimeoutException;
@@ -26,7 +25,7 @@ public final class StorageTools {
     /** A process that is blocked in the kernel keeps its call running, so that no more are started. */
     private static final Duration KILL_TIMEOUT = Duration.ofDays(365);
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final int MAX_ERROR_CHARS = 1000;
 
     /**
@@ -62,6 +61,12 @@ public final class StorageTools {
                 throw new StorageException(program.name() + " printed invalid JSON: " + e.getMessage(), e);
             }
         }
+    }
+
+    /** Receives a program's new output, which may be empty, many times a second. An exception kills the program. */
+    @FunctionalInterface
+    interface Follower {
+        void accept(String output) throws StorageException, InterruptedException;
     }
 
     private final List<Path> directories;
@@ -139,7 +144,7 @@ public final class StorageTools {
     }
 
     /** Runs a program without a timeout, and passes on its output as it arrives. After an interrupt, the program has exited. */
-    void follow(Program program, List<String> arguments, Consumer<String> output)
+    void follow(Program program, List<String> arguments, Follower output)
             throws StorageException, InterruptedException {
         try (var _ = Cancellation.interruptible()) {
             var process = prepare(program, arguments).startDependent();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.quorate.storage.SpaceGuard;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.driver.StorageTools.Program;
@@ -17,7 +18,7 @@ import org.quorate.support.RbdImage;
 
 /** One run of {@link org.quorate.storage.Volumes#copy}. */
 public final class VolumeCopy {
-    private static final Program QEMU_IMG = new Program("qemu-img", "qemu-utils", true);
+    static final Program QEMU_IMG = new Program("qemu-img", "qemu-utils", true);
     private static final Program CP = new Program("cp", "coreutils", true);
     private static final Program SYNC = new Program("sync", "coreutils");
     private static final Pattern PROGRESS = Pattern.compile("(?s).*\\(([0-9]{1,3})\\.[0-9]+/100%\\)");
@@ -37,7 +38,7 @@ public final class VolumeCopy {
     }
 
     /** Copies on the calling thread. A limit of 0 is none. */
-    public void run(long bytesPerSecond) throws StorageException, InterruptedException {
+    public void run(long bytesPerSecond, SpaceGuard space) throws StorageException, InterruptedException {
         boolean directory = source.format().equals("subvol");
         if (directory != target.format().equals("subvol")) {
             throw new StorageException(
@@ -46,11 +47,12 @@ public final class VolumeCopy {
         if (LocalFiles.isSame(source.path(), target.path())) {
             throw new StorageException("both are the same volume; choose another target");
         }
+        space.check();
         try {
             if (directory) {
-                copyDirectory(bytesPerSecond);
+                copyDirectory(bytesPerSecond, space);
             } else {
-                copyImage(bytesPerSecond);
+                copyImage(bytesPerSecond, space);
             }
         } catch (ClosedByInterruptException _) {
             Thread.interrupted();
@@ -61,7 +63,7 @@ public final class VolumeCopy {
         log.accept("copied " + source.id() + " to " + target.id());
     }
 
-    private void copyDirectory(long bytesPerSecond) throws StorageException, InterruptedException {
+    private void copyDirectory(long bytesPerSecond, SpaceGuard space) throws StorageException, InterruptedException {
         if (bytesPerSecond > 0) {
             log.accept("the bandwidth limit does not apply to the directory " + source.id());
         }
@@ -75,11 +77,12 @@ public final class VolumeCopy {
                         "--one-file-system",
                         source.path().toAbsolutePath() + "/.",
                         to),
-                _ -> {});
+                _ -> space.check());
         programs.follow(SYNC, List.of("--file-system", to), _ -> {});
     }
 
-    private void copyImage(long bytesPerSecond) throws StorageException, InterruptedException, IOException {
+    private void copyImage(long bytesPerSecond, SpaceGuard space)
+            throws StorageException, InterruptedException, IOException {
         var from = DiskImages.format(source);
         var to = DiskImages.format(target);
         var checked = sourceVersion();
@@ -94,7 +97,10 @@ public final class VolumeCopy {
         // A descriptor that is open from the start reports every failed writeback, even one that qemu-img has already
         // seen.
         try (var written = RbdImage.of(target.path()).isPresent() ? null : FileChannel.open(target.path())) {
-            programs.follow(QEMU_IMG, arguments, this::report);
+            programs.follow(QEMU_IMG, arguments, output -> {
+                report(output);
+                space.check();
+            });
             if (written != null) {
                 written.force(true);
             }

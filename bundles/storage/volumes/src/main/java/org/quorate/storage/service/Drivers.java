@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.pve.formats.StorageType;
 import org.quorate.spi.storage.StorageDriver;
+import org.quorate.spi.storage.StorageLock;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageUsage;
@@ -33,10 +34,17 @@ final class Drivers {
         T apply(StorageDriver driver) throws StorageException, InterruptedException;
     }
 
+    /** A call of a driver that changes a volume. */
+    @FunctionalInterface
+    interface Change<T> {
+        T apply(StorageDriver driver, StorageLock lock) throws StorageException, InterruptedException;
+    }
+
     private record Plugin(String type, StorageDriver driver) {}
 
     private final FileDriver files;
     private final RbdDriver rbd;
+    private final StorageLocks locks;
     private final Map<String, StorageDriver> block;
     private final StorageCalls calls = new StorageCalls();
     private final List<Plugin> plugins = new ArrayList<>();
@@ -44,7 +52,8 @@ final class Drivers {
 
     private record Failure(StorageSettings storage, String message) {}
 
-    Drivers(FileDriver files, LvmDriver lvm, LvmThinDriver thin, RbdDriver rbd) {
+    Drivers(FileDriver files, LvmDriver lvm, LvmThinDriver thin, RbdDriver rbd, StorageLocks locks) {
+        this.locks = locks;
         this.files = files;
         this.rbd = rbd;
         block = Map.of("lvm", lvm, "lvmthin", thin, "rbd", rbd);
@@ -91,14 +100,23 @@ final class Drivers {
         return call(storage, name, new Limits(storage, false, QUERY_TIMEOUT), true, operation);
     }
 
-    /** Connects a storage and changes a volume, which may include overwriting it or deleting a directory tree. */
-    <T> T change(StorageSettings storage, String name, long bytes, Operation<T> operation)
+    /**
+     * Connects a storage and changes a volume, which may include overwriting it or deleting a directory tree. Each change of a driver takes the
+     * storage's lock as an argument, and only this method provides one, so no change is possible without a claim.
+     */
+    <T> T change(HeldClaim claim, StorageSettings storage, String name, long bytes, Change<T> change)
             throws StorageException, InterruptedException {
+        claim.requireChange();
         query(storage, "connect", _ -> true); // detects a dead mount within the short timeout
         var timeout = bytes == 0
                 ? DIRECTORY_TIMEOUT
                 : CHANGE_TIMEOUT.plusSeconds(Math.min(bytes / MIN_BYTES_PER_SECOND, MAX_TIMEOUT.toSeconds()));
-        return call(storage, name, new Limits(storage, true, timeout), false, operation);
+        return call(
+                storage,
+                name,
+                new Limits(storage, true, timeout),
+                false,
+                driver -> change.apply(driver, claim.guard(locks.of(storage))));
     }
 
     /** Performs a short operation on a path, which can be on a dead mount. */

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,29 +13,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
-import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageDriver;
 import org.quorate.spi.storage.StorageSettings;
+import org.quorate.storage.ClaimedVolume;
 import org.quorate.storage.ListedVolume;
+import org.quorate.storage.SpaceGuard;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.StorageStatus;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
+import org.quorate.storage.VolumeClaim;
 import org.quorate.storage.Volumes;
 import org.quorate.storage.driver.CephClients;
 import org.quorate.storage.driver.DiskImages;
@@ -46,9 +54,9 @@ import org.quorate.storage.driver.Mounts;
 import org.quorate.storage.driver.RbdDriver;
 import org.quorate.storage.driver.SecretFiles;
 import org.quorate.storage.driver.StorageTools;
-import org.quorate.storage.driver.VolumeCopy;
 import org.quorate.storage.service.StorageCalls.Call;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
 
 /** Applies the rules of {@code storage.cfg} that are common to all types, and passes each operation to the driver. */
 @Component(configurationPid = NodeStorage.PID, configurationPolicy = ConfigurationPolicy.REQUIRE)
@@ -60,11 +68,6 @@ public final class NodeStorage implements Volumes, Storages {
     private static final System.Logger LOG = System.getLogger(NodeStorage.class.getName());
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(20);
-    private static final int SECTOR_BYTES = 512;
-    private static final long MAX_BYTES = 1L << 60;
-    private static final long MIN_GUEST = 100;
-    private static final long MAX_GUEST = 999_999_999;
-    private static final Set<String> DISKS = Set.of("images", "rootdir");
 
     @ObjectClassDefinition(name = "Storage")
     @interface Config {
@@ -82,9 +85,13 @@ public final class NodeStorage implements Volumes, Storages {
         String local_path() default "";
     }
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable NodeDirectory nodes;
+
     private final Definitions definitions;
     private final Drivers drivers;
-    private final StorageLocks locks;
+    private final Claims claims;
+    private final VolumeChanges changes;
     private final StatusProbes probes;
     private final Mounts mounts;
     private final StorageTools programs;
@@ -100,7 +107,8 @@ public final class NodeStorage implements Volumes, Storages {
                 paths(home.root().toAbsolutePath(), config),
                 home.run().toAbsolutePath(),
                 StorageTools.installed(),
-                Mounts.SYSTEM);
+                Mounts.SYSTEM,
+                ChronoUnit.FOREVER.getDuration());
     }
 
     private static LocalPaths paths(Path home, Config config) {
@@ -110,7 +118,15 @@ public final class NodeStorage implements Volumes, Storages {
                 : new LocalPaths(root, home.resolve(config.local_path()));
     }
 
-    NodeStorage(ClusterTree tree, String node, LocalPaths paths, Path run, StorageTools programs, Mounts mounts) {
+    /** Takes a limit for each wait for another user of a volume. */
+    NodeStorage(
+            ClusterTree tree,
+            String node,
+            LocalPaths paths,
+            Path run,
+            StorageTools programs,
+            Mounts mounts,
+            Duration maxWait) {
         var files = new Definitions(tree, node);
         definitions = files;
         this.mounts = mounts;
@@ -120,9 +136,21 @@ public final class NodeStorage implements Volumes, Storages {
                 new FileDriver(paths, programs, mounts, id -> new String(files.read(SecretFiles.password(id)), UTF_8)),
                 new LvmDriver(programs, node),
                 new LvmThinDriver(programs),
-                new RbdDriver(programs, ceph));
-        locks = new StorageLocks(tree);
+                new RbdDriver(programs, ceph),
+                new StorageLocks(tree));
         probes = new StatusProbes(drivers);
+        claims = new Claims(this, definitions, this::isRemoved, maxWait);
+        changes = new VolumeChanges(this, definitions, drivers, claims, programs);
+    }
+
+    @Deactivate
+    void close() {
+        claims.close();
+    }
+
+    private boolean isRemoved(String node) {
+        var directory = nodes;
+        return directory != null && directory.find(node).isEmpty();
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -220,21 +248,47 @@ public final class NodeStorage implements Volumes, Storages {
     @Override
     public Volume allocate(String id, long guest, Optional<String> name, Optional<String> format, long bytes)
             throws StorageException, InterruptedException {
-        var storage = definitions.enabled(id);
-        return explained("cannot allocate a volume on storage '" + id + "'", () -> {
-            if (guest < MIN_GUEST || guest > MAX_GUEST) {
-                throw new StorageException("the guest ID must be from " + MIN_GUEST + " to " + MAX_GUEST);
-            }
-            boolean directory =
-                    format.map("subvol"::equals).orElseGet(() -> name.orElse("").endsWith(".subvol"));
-            if (bytes < 0 || (bytes == 0 && !directory)) {
-                throw new StorageException("the size must be greater than 0");
-            }
-            requireContent(storage, "images");
-            var request = new Allocation(guest, name, format, bytes);
-            return drivers.change(
-                    storage, "allocate", bytes, driver -> driver.allocate(storage, request, locks.of(storage)));
-        });
+        try (var claim = claims.begin(guest, "allocate")) {
+            return claim.allocate(id, name, format, bytes);
+        }
+    }
+
+    @Override
+    public VolumeClaim claim(long guest, String operation) {
+        return claims.begin(guest, operation);
+    }
+
+    @Override
+    public void markRunning(long guest, Collection<String> volumes) throws StorageException {
+        claims.markRunning(guest, volumes);
+    }
+
+    @Override
+    public void markStopped(long guest) {
+        claims.markStopped(guest);
+    }
+
+    @Override
+    public Set<Long> markedRunning() {
+        return claims.running();
+    }
+
+    @Override
+    public List<ClaimedVolume> claims() throws StorageException {
+        try {
+            return claims.others().list();
+        } catch (TreeException e) {
+            throw new StorageException("cannot read the claims on volumes: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public int releaseClaims(String node) throws StorageException, InterruptedException {
+        try {
+            return claims.others().release(node);
+        } catch (TreeException e) {
+            throw new StorageException("cannot release the claims of node " + node + ": " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -293,56 +347,27 @@ public final class NodeStorage implements Volumes, Storages {
     @Override
     public void copy(Volume source, Volume target, long bytesPerSecond, Consumer<String> log)
             throws StorageException, InterruptedException {
-        explained("cannot copy " + source.id() + " to " + target.id(), () -> {
-            new VolumeCopy(programs, source, target, log).run(bytesPerSecond);
-            return true;
-        });
+        changes.copy(source, target, bytesPerSecond, log);
+    }
+
+    @Override
+    public void verify(Volume source, Volume copy, Consumer<String> log) throws StorageException, InterruptedException {
+        changes.compare(source, copy, log);
+    }
+
+    @Override
+    public SpaceGuard spaceGuard(String volume) throws StorageException {
+        return changes.spaceOf(volume);
     }
 
     @Override
     public Volume resize(String volume, long bytes, boolean inUse) throws StorageException, InterruptedException {
-        var id = parse(volume);
-        var storage = definitions.enabled(id.storage());
-        var found = require(volume);
-        return explained("cannot resize volume " + volume, () -> {
-            if (!DISKS.contains(found.content()) || bytes > MAX_BYTES) {
-                throw new StorageException("only the disk of a guest can grow, and to at most 1 EiB");
-            }
-            if (bytes <= found.bytes() || found.format().equals("subvol")) {
-                return found;
-            }
-            long rounded = Math.ceilDiv(bytes, SECTOR_BYTES) * SECTOR_BYTES;
-            long size = drivers.change(
-                    storage,
-                    "resize",
-                    rounded - found.bytes(),
-                    driver -> driver.resize(storage, id.name(), rounded, inUse, locks.of(storage)));
-            return new Volume(
-                    found.id(), found.path(), found.format(), found.content(), size, found.owner(), found.shared());
-        });
+        return changes.resize(volume, bytes, inUse);
     }
 
     @Override
     public Volume makeTemplate(String volume) throws StorageException, InterruptedException {
-        var id = parse(volume);
-        var storage = definitions.enabled(id.storage());
-        var base = new VolumeId(id.storage(), id.name().replaceFirst("(^|/)(?:vm|subvol)-(?=[^/]+$)", "$1base-"));
-        if (base.equals(id) || id.owner().isEmpty()) {
-            return require(volume);
-        }
-        var found = find(volume);
-        if (found.isEmpty()) {
-            return find(base.toString()).orElseThrow(() -> missing(volume));
-        }
-        guard(found.get()).requireDisposable();
-        boolean renamed = explained(
-                "cannot rename volume " + volume,
-                () -> drivers.change(
-                        storage,
-                        "rename",
-                        1,
-                        driver -> driver.rename(storage, id.name(), base.name(), locks.of(storage))));
-        return renamed ? require(base.toString()) : found.get();
+        return changes.makeTemplate(volume);
     }
 
     @Override
@@ -375,54 +400,40 @@ public final class NodeStorage implements Volumes, Storages {
 
     @Override
     public void free(String volume) throws StorageException, InterruptedException {
-        var id = deletable(volume);
-        var found = find(volume);
-        if (found.isPresent()) {
-            guard(found.get()).requireDisposable();
-            delete(id, found.get());
-        }
+        changes.free(volume);
     }
 
     @Override
     public void requireUnused(String volume) throws StorageException, InterruptedException {
-        guard(require(volume)).requireUnused();
+        changes.freeUnused(volume, false);
     }
 
     @Override
     public void freeUnused(String volume) throws StorageException, InterruptedException {
-        var id = deletable(volume);
-        var found = require(volume);
-        guard(found).requireUnused();
-        delete(id, found);
+        changes.freeUnused(volume, true);
     }
 
-    private VolumeGuard guard(Volume volume) throws StorageException {
+    VolumeGuard guard(Volume volume) throws StorageException {
         return new VolumeGuard(volume, this, definitions, drivers);
     }
 
-    private void delete(VolumeId id, Volume volume) throws StorageException, InterruptedException {
-        var storage = definitions.enabled(id.storage());
-        explained(
-                "cannot delete volume " + id,
-                () -> drivers.change(storage, "free", volume.bytes(), driver -> {
-                    driver.free(storage, id.name(), locks.of(storage));
-                    return true;
-                }));
+    VolumeChanges changes() {
+        return changes;
     }
 
-    private Volume require(String volume) throws StorageException, InterruptedException {
+    Volume require(String volume) throws StorageException, InterruptedException {
         return find(volume).orElseThrow(() -> missing(volume));
     }
 
-    private StorageException missing(String volume) {
+    StorageException missing(String volume) {
         return new StorageException(
                 "volume " + volume + " does not exist on " + definitions.node() + "; check its name");
     }
 
     /** The name of a disk does not show whether a virtual machine or a container uses it, so either content type allows it. */
-    private static void requireContent(StorageSettings storage, String content) throws StorageException {
-        boolean allowed = DISKS.contains(content)
-                ? storage.content().stream().anyMatch(DISKS::contains)
+    static void requireContent(StorageSettings storage, String content) throws StorageException {
+        boolean allowed = VolumeChanges.DISKS.contains(content)
+                ? storage.content().stream().anyMatch(VolumeChanges.DISKS::contains)
                 : storage.content().contains(content);
         if (!allowed) {
             throw new StorageException(
@@ -434,20 +445,13 @@ public final class NodeStorage implements Volumes, Storages {
         return volume.startsWith("/");
     }
 
-    private static VolumeId deletable(String volume) throws StorageException {
-        if (isHostPath(volume)) {
-            throw new StorageException(volume + " is a host path, not a volume of a storage; delete it on the host");
-        }
-        return parse(volume);
-    }
-
-    private static VolumeId parse(String volume) throws StorageException {
+    static VolumeId parse(String volume) throws StorageException {
         return VolumeId.parse(volume)
                 .orElseThrow(() -> new StorageException("'" + volume + "' is not a volume ID; use STORAGE:NAME"));
     }
 
     /** Adds the operation and the node to the message of a failure. */
-    private <T> T explained(String operation, Call<T> call) throws StorageException, InterruptedException {
+    <T> T explained(String operation, Call<T> call) throws StorageException, InterruptedException {
         try {
             return call.call();
         } catch (StorageException e) {

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,17 +22,18 @@ import org.quorate.support.MountTable;
  * is examined, because any other can be on a dead mount.
  *
  * @param path the real path of the volume
+ * @param writersOnly whether to ignore users that only read
  */
-record OpenFiles(Path path) {
+record OpenFiles(Path path, boolean writersOnly) {
     /** Covers udev's probes, the release of a loop device, and a replication run that is being cancelled. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final long POLL_MILLIS = 200;
 
-    static void requireClosed(Volume volume) throws StorageException, InterruptedException {
+    static void requireClosed(Volume volume, boolean writersOnly) throws StorageException, InterruptedException {
         OpenFiles files;
         try {
-            files = new OpenFiles(volume.path().toRealPath());
+            files = new OpenFiles(volume.path().toRealPath(), writersOnly);
         } catch (IOException _) {
             return; // The volume is inactive.
         }
@@ -53,14 +56,20 @@ record OpenFiles(Path path) {
         var loops = list(Path.of("/sys/block"))
                 .filter(device -> read(device.resolve("loop/backing_file")).endsWith("/" + name(path)))
                 .filter(device -> isThis(Path.of(read(device.resolve("loop/backing_file")))))
+                .filter(device -> !writersOnly || !read(device.resolve("ro")).equals("1"))
                 .map(device -> "the loop device /dev/" + name(device));
         return Stream.concat(processes, loops).findFirst();
     }
 
+    /** The mode of the link in {@code /proc} shows how the file was opened. */
     private boolean hasOpen(Path process) {
         return list(process.resolve("fd")).anyMatch(descriptor -> {
             try {
-                return Files.readSymbolicLink(descriptor).endsWith(name(path)) && isThis(descriptor);
+                return Files.readSymbolicLink(descriptor).endsWith(name(path))
+                        && isThis(descriptor)
+                        && (!writersOnly
+                                || Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+                                        .contains(PosixFilePermission.OWNER_WRITE));
             } catch (IOException _) {
                 return false;
             }

@@ -82,8 +82,40 @@ final class VolumeGuard {
             if (image.isPresent()) {
                 drivers.rbd().requireClosed(volume.id(), image.get());
             } else {
-                OpenFiles.requireClosed(volume);
+                OpenFiles.requireClosed(volume, false);
             }
+            return true;
+        });
+    }
+
+    /** Returns whether a volume ID on some node means this volume. */
+    boolean isNamed(String name, String node) throws StorageException, InterruptedException {
+        return leadsHere(name, node, false);
+    }
+
+    /** Returns whether another guest has the volume as one of its drives. */
+    boolean isAttachedToOther(long guest) throws StorageException, InterruptedException {
+        return firstUser(
+                        settings(),
+                        (setting, _) ->
+                                setting.guest() != guest && !setting.key().startsWith("unused"))
+                .isPresent();
+    }
+
+    boolean isCephImage() {
+        return RbdImage.of(volume.path()).isPresent();
+    }
+
+    /** Returns the address of a client that has this Ceph image open for writing. */
+    Optional<String> cephClient() throws StorageException, InterruptedException {
+        var image = RbdImage.of(volume.path()).orElseThrow();
+        return drivers.onPath(volume.path().toString(), () -> drivers.rbd().writer(image));
+    }
+
+    /** Throws if a process of this machine has the volume open for writing. */
+    void requireNoLocalWriter() throws StorageException, InterruptedException {
+        drivers.onPath(volume.path().toString(), () -> {
+            OpenFiles.requireClosed(volume, true);
             return true;
         });
     }
@@ -215,7 +247,7 @@ final class VolumeGuard {
         }
     }
 
-    private static String fileName(String name) {
+    static String fileName(String name) {
         return name.substring(Math.max(name.lastIndexOf('/'), name.indexOf(':')) + 1);
     }
 

@@ -83,7 +83,7 @@ class FileStorageTest {
         var file = Files.writeString(subvol.path().resolve("data"), "kept");
         site.tree.setQuorate(false);
         assertThatThrownBy(() -> allocate(node, "all", "", ""))
-                .hasMessageContaining("cluster lock storage-all: mkdir priv/lock/storage-all: no quorum");
+                .hasMessageContaining("cannot record the claim on all in the cluster: sync: no quorum");
         assertThatThrownBy(() -> node.free(subvol.id())).hasMessageContaining("no quorum");
         assertThat(file).hasContent("kept");
     }

@@ -9,6 +9,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,23 @@ import org.quorate.storage.driver.LocalPaths;
 import org.quorate.storage.driver.Mounts;
 import org.quorate.storage.driver.StorageTools;
 import org.quorate.support.MountTable;
+import org.quorate.tree.AbsentNode;
 
 /** A cluster file system in memory, and nodes whose programs and mount table are files of the test. */
 final class Site {
-    final MemoryTree tree = new MemoryTree();
+    volatile List<AbsentNode> absent = List.of();
+
+    final MemoryTree tree = new MemoryTree() {
+        @Override
+        public List<AbsentNode> absentNodes() {
+            return absent;
+        }
+    };
     final Map<String, String> files = tree.texts();
     final Path directory;
+
+    /** How long the nodes wait for another user of a volume. */
+    Duration maxWait = Duration.ofSeconds(1);
 
     Site(Path directory, String config) throws IOException {
         this.directory = directory;
@@ -66,7 +78,8 @@ final class Site {
                 LocalPaths.below(directory.resolve(name)),
                 directory.resolve(name + "-run"),
                 new StorageTools(path),
-                new Mounts(new MountTable(directory.resolve("mounts")), directory.resolve("fstab")));
+                new Mounts(new MountTable(directory.resolve("mounts")), directory.resolve("fstab")),
+                maxWait);
     }
 
     /** Installs a script that records its command line and then runs in the directory of the test. */
