@@ -16,7 +16,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.integration.corosync.Command;
 
 /**
@@ -59,11 +59,11 @@ class DiskOperationPairsTest {
             new Step(CLONE, "after-convert"),
             new Step("guest:backup G --storage B", "before-nbd"),
             new Step("qmrestore", "before-nbd"),
-            new Step("qm:resize G scsi0 +1M", "before-resize"),
+            new Step("qm:resize G scsi0 +1M", "A"),
             new Step("qm:destroy G", "A"));
 
     /** The commands on n2. Those that begin with {@code !} follow a manual recovery, which is a mistake unless n1 is off. */
-    private static final List<String> SECONDS = List.of(
+    private static final List<String> SECOND_COMMANDS = List.of(
             "pvesm:free " + DISK,
             "pvesm:free COPY",
             "qm:create M --memory 32 --scsi0 sc:0,format=qcow2,import-from=COPY",
@@ -75,6 +75,9 @@ class DiskOperationPairsTest {
             "!guest:backup G --storage sc",
             "!qm:template G",
             "!qm:destroy G --destroy-unreferenced-disks 1");
+
+    /** A node admits 64 shell clients. */
+    private static final int COMMANDS_PER_ROUND = 4;
 
     @TempDir
     private Path directory = Path.of("");
@@ -120,13 +123,18 @@ class DiskOperationPairsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void noPairLosesADisk(boolean kill, TestCluster shared) throws Exception {
+    @CsvSource({"false, 0", "false, 1", "false, 2", "true, 0", "true, 1", "true, 2"})
+    void noPairLosesADisk(boolean kill, int round, TestCluster shared) throws Exception {
         Requires.programs("qemu-system-x86_64", "qemu-img", "qemu-nbd");
         cluster = shared;
         var gates = new ProgramGates(directory.resolve("gates"));
         gates.install(cluster, 1);
-        var pairs = prepare(kill ? 84_000 : 83_000);
+        var pairs = prepare(
+                (kill ? 84_000 : 83_000) + 200 * round,
+                SECOND_COMMANDS.stream()
+                        .skip((long) round * COMMANDS_PER_ROUND)
+                        .limit(COMMANDS_PER_ROUND)
+                        .toList());
 
         // A lock is held for at most 60 seconds, so those steps begin last, and continue first.
         hold(pairs.stream().filter(pair -> !pair.step.isLock()).toList(), gates);
@@ -181,7 +189,7 @@ class DiskOperationPairsTest {
         softly.assertAll();
     }
 
-    private List<Pair> prepare(int firstGuest) throws Exception {
+    private List<Pair> prepare(int firstGuest, List<String> seconds) throws Exception {
         var storages = new StringBuilder(section("sc"));
         for (int row = 0; row < STEPS.size(); row++) {
             storages.append(section("a" + row)).append(section("b" + row));
@@ -203,7 +211,7 @@ class DiskOperationPairsTest {
 
         var pairs = new ArrayList<Pair>();
         for (int row = 0; row < STEPS.size(); row++) {
-            for (var second : SECONDS) {
+            for (var second : seconds) {
                 var pair = new Pair(row, second, firstGuest + 3 * pairs.size());
                 pairs.add(pair);
                 var file = directory.resolve(pair.expand("A/images/G/vm-G-disk-0.qcow2"));
@@ -244,17 +252,13 @@ class DiskOperationPairsTest {
         }
     }
 
-    /** A storage admits only a few changes at a time, so each of its other commands waits with its claim. */
+    /** A command that waits for a lock has already claimed its volume. */
     private boolean isHeld(Pair pair, ProgramGates gates) throws Exception {
-        if (pair.step.isGate() && gates.isReached(pair.gated())) {
-            return true;
+        if (!pair.step.isLock()) {
+            return gates.isReached(pair.gated());
         }
-        var access = pair.step.isLock() ? "(create|delete)" : pair.step.hold().equals("before-resize") ? "change" : "";
-        var storage = pair.expand(pair.step.isLock() ? pair.step.hold() : "A");
-        return !access.isEmpty()
-                && Pattern.compile("(?m)^" + storage + "\\b\\S* +n1 +" + pair.guest + " +" + access)
-                        .matcher(run(2, "pvesm:claims"))
-                        .find();
+        var claim = "(?m)^" + pair.expand(pair.step.hold()) + "\\b\\S* +n1 +" + pair.guest + " +(create|change|delete)";
+        return Pattern.compile(claim).matcher(run(2, "pvesm:claims")).find();
     }
 
     private Path lock(Pair pair) {
@@ -263,7 +267,7 @@ class DiskOperationPairsTest {
 
     private void unlock(List<Pair> pairs) throws IOException {
         for (var pair : pairs) {
-            if (pair.step.isLock() && pair.second.equals(SECONDS.getFirst())) {
+            if (pair.step.isLock() && pair.second.equals(pairs.getFirst().second)) {
                 Files.deleteIfExists(lock(pair));
             }
         }

@@ -59,6 +59,7 @@ record VolumeChanges(NodeStorage node, Definitions definitions, Drivers drivers,
             try (var claim = claims.begin(Claim.ownerOf(target.id()), "copy")) {
                 claim.add(List.of(target.id()), Access.CHANGE, true, log);
                 new VolumeCopy(programs, source, target, log).run(bytesPerSecond, spaceOf(target.id()));
+                spaceOf(target.id()).check(); // The last measurement may have been before the last write.
                 claim.check();
                 return true;
             }
