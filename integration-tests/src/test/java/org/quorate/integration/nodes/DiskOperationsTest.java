@@ -105,7 +105,7 @@ class DiskOperationsTest {
         Command.of("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", small.toString())
                 .output();
         try {
-            run(1, "pvesm:add dir small --path " + small + " --content images");
+            run(1, "pvesm:add dir small --path " + small + " --content images --shared 1");
             run(1, "qm:create 833 --memory 32 --kvm 0 --scsi0 sa:0.0625");
             Files.writeString(disk("sa", 833, 0), "data".repeat(63 << 18), StandardOpenOption.WRITE);
             var source = "sa:833/vm-833-disk-0.raw";
