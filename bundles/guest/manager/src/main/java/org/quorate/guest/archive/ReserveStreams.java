@@ -5,7 +5,10 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
+import org.quorate.storage.SpaceGuard;
+import org.quorate.storage.StorageException;
 import org.quorate.support.SpaceReserve;
 
 /** Streams that fail before their data uses up the {@link SpaceReserve} of a file system. */
@@ -35,6 +38,24 @@ public final class ReserveStreams {
                     reserve.require(count);
                 }
                 return count;
+            }
+        };
+    }
+
+    /** Returns a stream that fails once a storage has reached its reserve. This also covers a thin pool and Ceph, which have no file system here. */
+    public static InputStream into(SpaceGuard space, InputStream in) {
+        return new FilterInputStream(in) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                try {
+                    space.check();
+                } catch (StorageException e) {
+                    throw new IOException(e.getMessage(), e);
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                    throw new ClosedByInterruptException();
+                }
+                return super.read(buffer, offset, length);
             }
         };
     }

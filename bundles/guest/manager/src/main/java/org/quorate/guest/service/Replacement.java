@@ -154,6 +154,7 @@ final class Replacement implements Restoration.Target {
     private void exchange(Blueprint blueprint, Journal.Entry record, Consumer<String> log)
             throws GuestException, InterruptedException {
         check();
+        volumes.confirm();
         Cancellation.commit("it is replacing " + guest);
         var file = host.files().committed(guest);
         var restored = new HashMap<String, String>();

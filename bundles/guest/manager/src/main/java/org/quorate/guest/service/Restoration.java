@@ -14,6 +14,7 @@ import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.archive.ArchiveReader;
+import org.quorate.guest.archive.ReserveStreams;
 import org.quorate.guest.archive.Transfer;
 import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.pve.formats.GuestDisk;
@@ -220,9 +221,11 @@ final class Restoration {
                                     storageOf(disk),
                                     disk.volumeId().flatMap(VolumeId::format).orElse("raw"));
                     var volume = target.volumes().add(disk, storageOf(disk), format, bytes, log);
+                    var space = host.volumes().spaceGuard(volume.id());
                     archive.read(
                             VolumeStreams.entry(disk.key(), directory),
-                            in -> streams.load(in, volume, new Transfer(bytesPerSecond, log)));
+                            in -> streams.load(
+                                    ReserveStreams.into(space, in), volume, new Transfer(bytesPerSecond, log)));
                     log.accept(disk.key() + ": restored and verified");
                     blueprint.set(NewVolumes.attach(disk.withOption("shared", ""), volume));
                 }
@@ -230,6 +233,8 @@ final class Restoration {
             return blueprint;
         } catch (IOException e) {
             throw guest.failure("cannot restore " + name, e);
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, e);
         }
     }
 }

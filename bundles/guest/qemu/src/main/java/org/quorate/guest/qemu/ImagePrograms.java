@@ -24,7 +24,7 @@ public final class ImagePrograms {
                 Duration.ofSeconds(60));
     }
 
-    /** Starts an NBD server that exits when its first client disconnects. It locks the volume only if that is writable. */
+    /** Starts an NBD server that exits when its first client disconnects, or with this process. It locks the volume only if that is writable. */
     public static Process serve(Volume volume, boolean writable, Path socket) throws IOException {
         var json = JsonProvider.provider();
         var format = VmConfig.format(volume);
@@ -44,6 +44,6 @@ public final class ImagePrograms {
                 "--cache=writeback",
                 writable ? "--discard=unmap" : "--read-only",
                 "json:" + (format.equals("raw") ? node : node.addNull("backing")).build()));
-        return call.inScope("copy", "system.slice").start();
+        return call.inScope("copy", "system.slice").startDependent();
     }
 }

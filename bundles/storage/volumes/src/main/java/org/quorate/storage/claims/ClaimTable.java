@@ -197,8 +197,8 @@ public final class ClaimTable implements AutoCloseable {
                     processes.requireClosed(claim.volume());
                     LOG.log(
                             System.Logger.Level.WARNING,
-                            claim.holder() + " was interrupted; if no guest has the volume " + claim.volume()
-                                    + ", it may be incomplete; delete it with 'pvesm free'");
+                            claim.holder() + " was interrupted while it changed " + claim.volume()
+                                    + "; if no guest has that volume, delete it with 'pvesm free'");
                 }
                 remove(List.of(entry));
             } catch (StorageException _) {

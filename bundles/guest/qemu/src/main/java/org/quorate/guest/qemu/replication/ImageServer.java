@@ -73,7 +73,7 @@ public final class ImageServer implements Closeable {
     /** Waits until the process has released its lock on the volume, even if the thread is interrupted. */
     @Override
     public void close() {
-        process.destroy();
+        process.toHandle().destroy(); // Process.destroy would close its input, which kills it at once.
         process.onExit()
                 .completeOnTimeout(process, EXIT_SECONDS, TimeUnit.SECONDS)
                 .join()
