@@ -55,9 +55,9 @@ class DiskOperationsTest {
         assertThat(disk("sa", 830, 1)).hasSize(128 << 20);
         assertThat(result.output()).contains("but the running VM has", "restart the VM");
 
-        // Only the process knows the disks now, and only on n1.
+        // No configuration names the disk now. On separate machines, only the claim would show its user.
         Files.writeString(file, started.replaceAll("(?m)^scsi1:.*\n", ""));
-        assertThat(refused(2, "pvesm:free sa:830/vm-830-disk-1.raw")).contains("guest 830, which runs on node n1");
+        assertThat(refused(2, "pvesm:free sa:830/vm-830-disk-1.raw")).contains("is in use by");
         assertThat(run(3, "pvesm:claims")).containsPattern("sa:830/vm-830-disk-1.raw +n1 +830 +run");
         run(1, "qm:stop 830");
         run(2, "pvesm:free sa:830/vm-830-disk-1.raw");

@@ -35,16 +35,13 @@ record GuestClaims(GuestHost host, GuestId guest) {
         }
     }
 
-    /** Claims the disks of a guest that arrives by migration, and may still run on its source. */
+    /** Claims the disks of a guest that arrives by migration, and may still run on its source. The monitor takes over once it has a process. */
     void receive(Map<String, String> settings) throws GuestException, InterruptedException {
         var volumes = written(settings);
-        if (volumes.isEmpty()) {
-            return;
-        }
-        host.active().add(guest, List.of());
         try {
-            host.volumes().markRunning(guest.id(), volumes);
-            host.claim(guest).add(volumes, Use.ATTACH, _ -> {});
+            if (!volumes.isEmpty()) {
+                host.claim(guest).add(volumes, Use.ATTACH, _ -> {});
+            }
         } catch (StorageException e) {
             throw guest.error(Kind.CONFLICT, e);
         }
@@ -63,6 +60,9 @@ record GuestClaims(GuestHost host, GuestId guest) {
             if (host.activity(guest).isEmpty()) {
                 host.volumes().markStopped(guest.id());
             } else {
+                if (!host.volumes().markedRunning().contains(guest.id())) {
+                    markRunning();
+                }
                 host.volumes().markRunning(guest.id(), List.of(disk.volume()));
             }
             host.claim(guest).add(List.of(disk.volume()), Use.READ, _ -> {});
@@ -114,7 +114,23 @@ record GuestClaims(GuestHost host, GuestId guest) {
         }
     }
 
-    /** Claims the volumes of running guests that have no claims, as after an upgrade from release 0.3.0. */
+    /** The record survives an edit of the configuration, but also lists the sources of the guest's imports. */
+    private void markRunning() throws GuestException {
+        var named = host.files().find(guest.id()).map(file -> Disks.live(file.config())).orElse(List.of()).stream()
+                .map(GuestDisk::volume)
+                .toList();
+        var volumes = host.active().read(guest).stream()
+                .filter(volume ->
+                        named.contains(volume) || Disks.isOwned(guest, new GuestDisk("unused0", volume, Map.of())))
+                .toList();
+        try {
+            host.volumes().markRunning(guest.id(), volumes);
+        } catch (StorageException e) {
+            throw guest.error(Kind.FAILED, e);
+        }
+    }
+
+    /** Claims the volumes of running guests that have no claims, as after a live migration or an upgrade from release 0.3.0. */
     static void restore(GuestHost host, List<GuestId> running) throws GuestException {
         var storage = host.storage().get();
         if (storage.isEmpty()) {
@@ -123,11 +139,7 @@ record GuestClaims(GuestHost host, GuestId guest) {
         var marked = storage.get().markedRunning();
         for (var guest : running) {
             if (!marked.contains(guest.id()) && !host.reservations().isHeld(guest)) {
-                try {
-                    storage.get().markRunning(guest.id(), host.active().read(guest));
-                } catch (StorageException e) {
-                    throw guest.error(Kind.FAILED, e);
-                }
+                new GuestClaims(host, guest).markRunning();
             }
         }
     }

@@ -51,6 +51,7 @@ final class GuestMonitor {
         try {
             running.remove(guest);
             var activity = host.runtime(guest.type()).activity(guest.id());
+            GuestClaims.restore(host, activity.isPresent() ? List.of(guest) : List.of());
             observe(guest, activity, host.active().guests(), measurements.published());
         } catch (GuestException e) {
             LOG.log(Level.DEBUG, "cannot poll {0}: {1}", guest, e.getMessage()); // the next round reports it

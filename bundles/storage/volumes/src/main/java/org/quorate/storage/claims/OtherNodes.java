@@ -48,6 +48,14 @@ public record OtherNodes(ClaimFiles files, String self, Predicate<String> remove
         return absence(node).filter(absent -> !absent.fenced()).isPresent();
     }
 
+    /** Returns an offline node that may have a newer copy of the cluster file system, with configurations and claims that this one lacks. */
+    public Optional<String> possiblyAhead() {
+        return files.tree().absentNodes().stream()
+                .filter(AbsentNode::mayBeAhead)
+                .map(AbsentNode::name)
+                .findFirst();
+    }
+
     private Optional<AbsentNode> absence(String node) {
         return files.tree().absentNodes().stream()
                 .filter(absent -> absent.name().equals(node))

@@ -111,6 +111,13 @@ final class Claims implements AutoCloseable {
     Optional<String> conflict(List<Entry> entries, Consumer<String> log) throws StorageException, InterruptedException {
         for (var entry : entries) {
             var claim = entry.claim();
+            var ahead = deletesUnknownDisk(entry) ? others.possiblyAhead() : Optional.<String>empty();
+            if (ahead.isPresent()) {
+                return Optional.of("node " + ahead.get()
+                        + " is offline, and may have newer files in which a guest uses " + claim.volume()
+                        + "; start that node, or make sure that it is off and run 'quorate fence ack " + ahead.get()
+                        + "'");
+            }
             for (var other : candidates(entry)) {
                 if (!claim.excludes(other) || !haveSameData(claim, other)) {
                     continue;
@@ -125,6 +132,18 @@ final class Claims implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /** A disk that an operation of this node has just created cannot be in the files of an offline node. */
+    private boolean deletesUnknownDisk(Entry entry) {
+        var claim = entry.claim();
+        return claim.access() == Access.DELETE
+                && entry.shared()
+                && !claim.volume().matches("(?s)[^:]*:(backup|iso|import|vztmpl|snippets)/.*")
+                && table.near(claim).stream()
+                        .map(Entry::claim)
+                        .noneMatch(own ->
+                                own.access() == Access.CHANGE && own.volume().equals(claim.volume()));
     }
 
     private List<Claim> candidates(Entry entry) throws StorageException {

@@ -266,6 +266,18 @@ class VolumeClaimsTest {
     }
 
     @Test
+    void aNodeWithPossiblyOldFilesDeletesOnlyItsOwnNewDisks() throws Exception {
+        site.absent = List.of(new AbsentNode(1, "n1", true, true, false));
+        assertThatThrownBy(() -> n2.freeUnused(disk.id())).hasMessageContaining("'quorate fence ack n1'");
+        try (var held = n2.claim(101, "clone")) {
+            n2.free(held.allocate("all", Optional.empty(), Optional.empty(), 1 << 20)
+                    .id());
+        }
+        site.absent = List.of(new AbsentNode(1, "n1", false, false, true));
+        n2.freeUnused(disk.id());
+    }
+
+    @Test
     void theClaimsOfARemovedNodeDoNotBind() throws Exception {
         claim(n1, 100, Use.RUN).close();
         n2.nodes = Site.fake(NodeDirectory.class, (_, _) -> Optional.empty());
