@@ -19,8 +19,8 @@ export default function Backups({ guest }: { guest: GuestResource }): VNode {
       request={() => ({ method: 'POST', path: route`nodes/${node}/vzdump`, params: { vmid, storage } })}
     >
       <p>
-        {guest.type === 'lxc' ? 'A running container is shut down briefly.' : 'A running VM keeps running.'} A stopped guest cannot start until
-        the backup is complete.
+        {guest.type === 'lxc' ? 'A running container is shut down briefly.' : 'A running VM keeps running.'} A stopped guest
+        cannot start until the backup is complete.
       </p>
     </Action>
   );
