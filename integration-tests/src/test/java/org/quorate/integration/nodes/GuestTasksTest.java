@@ -87,12 +87,16 @@ class GuestTasksTest {
         run("qm start 410");
         awaitCounting(410);
         var before = contents();
-        var migrate = "qm migrate 410 n2 --online --with-local-disks --bwlimit ";
-        stop("qmigrate", "mirrored", migrate + 10);
-        stop("qmigrate", "sending the memory", migrate + 500);
+        stop("qmigrate", "mirrored", "qm migrate 410 n2 --online --with-local-disks --bwlimit 10");
+        // Under a low limit, the mirror of a writing guest never catches up. A VM without disks gets further.
+        run("qm start 411");
+        stop("qmigrate", "sending the memory", "qm migrate 411 n2 --online --bwlimit 10");
+        assertThat(run("qm status 411")).contains("running");
+        run("qm stop 411");
         Files.writeString(cluster.file(1, "datacenter.cfg"), "bwlimit: migration=10\n");
         stop("migrateall", "mirrored", "pvenode migrateall n2 --vms 410,411 --with-local-disks");
         Files.delete(cluster.file(1, "datacenter.cfg"));
+        stop("vzdump", "saving", "guest backup 410 --mode snapshot --bwlimit 10");
         stop("qmshutdown", "", "qm shutdown 410 --timeout 100 --forceStop 1");
         stop("qmreboot", "", "qm reboot 410 --timeout 100");
         stop("stopall", "stopping VM 410", "qm stopall --vms 410 --timeout 100");
