@@ -1,5 +1,6 @@
 package org.quorate.guest.operations;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -95,7 +96,7 @@ class BackupJobOperationsTest {
                         "repeat-missed 1",
                         "schedule 02:00",
                         "storage nas");
-        assertThat(((ProgramResult) calls.command("backup-job", "list")).output())
+        assertThat(((ProgramResult) requireNonNull(calls.command("backup-job", "list"))).output())
                 .containsPattern("nightly +yes +02:00 +20.* all +all except 101 +nas");
 
         calls.request(ROOT, "PUT /cluster/backup/nightly", "pool=web", "comment=a\nb: 5%", "delete=repeat-missed");
@@ -108,7 +109,7 @@ class BackupJobOperationsTest {
                         "storage nas",
                         "comment a%0Ab%3A 5%25",
                         "pool web");
-        assertThat(calls.request(ROOT, "GET /cluster/backup/nightly").toString())
+        assertThat(String.valueOf(calls.request(ROOT, "GET /cluster/backup/nightly")))
                 .contains("comment=a\nb: 5%")
                 .doesNotContain("next-run");
 
@@ -120,7 +121,7 @@ class BackupJobOperationsTest {
 
     @Test
     void aJobOfProxmoxIsReadAndCanBeChanged() throws Exception {
-        assertThat(calls.request(ROOT, "GET /cluster/backup").toString())
+        assertThat(String.valueOf(calls.request(ROOT, "GET /cluster/backup")))
                 .contains("exclude-path=[/tmp, /var/cache]", "prune-backups={keep-last=3}", "enabled=1", "next-run=")
                 .doesNotContain("realm");
         calls.request(ROOT, "PUT /cluster/backup/old", "mailto=ops@example.com", "mode=stop", "delete=exclude-path");
@@ -187,7 +188,7 @@ class BackupJobOperationsTest {
                 scsi2: /dev/sdb
                 unused0: local:100/c.raw
                 """);
-        var table = ((ProgramResult) calls.command("backup-job", "volumes", "old")).output();
+        var table = ((ProgramResult) requireNonNull(calls.command("backup-job", "volumes", "old"))).output();
         assertThat(table.lines().skip(1).map(line -> line.replaceAll(" +", " ").strip()))
                 .containsExactly(
                         "100:scsi0 local:100/a.raw yes",

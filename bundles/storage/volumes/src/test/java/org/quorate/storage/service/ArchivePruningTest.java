@@ -1,5 +1,6 @@
 package org.quorate.storage.service;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,12 +100,12 @@ class ArchivePruningTest {
         calls.command("volume", "set", volume(1), "--protected", "1");
         calls.command("volume", "set", volume(2), "--notes", "before the upgrade");
 
-        var table = (ProgramResult) calls.command("pvesm", "prune-backups", "nas", "--dry-run");
+        var table = (ProgramResult) requireNonNull(calls.command("pvesm", "prune-backups", "nas", "--dry-run"));
         assertThat(table.output().lines().skip(1).map(line -> line.replaceAll(".* ", "")))
                 .containsExactly("renamed", "keep", "protected", "remove", "keep", "keep", "keep");
         assertThat(files()).contains(name(100, 2), name(100, 2) + ".notes");
 
-        assertThat(((ProgramResult) calls.command("pvesm", "prune-backups", "nas")).output())
+        assertThat(((ProgramResult) requireNonNull(calls.command("pvesm", "prune-backups", "nas"))).output())
                 .isEqualTo("removed " + volume(2) + "\n");
         calls.command("pvesm", "prune-backups", "nas", "--keep-last", "1", "--vmid", "100");
         assertThat(files())
@@ -216,7 +217,7 @@ class ArchivePruningTest {
         }
         assertThatThrownBy(() -> calls.request(tenant, "PUT" + content + name(100, 6), "protected=1"))
                 .hasMessageContaining("limit of 5");
-        assertThat(calls.request(tenant, "GET" + content + name(100, 1)).toString())
+        assertThat(String.valueOf(calls.request(tenant, "GET" + content + name(100, 1))))
                 .contains("notes=a\nb", "protected=");
         calls.request(tenant, "DELETE" + prune, "vmid=100");
         assertThat(files()).doesNotContain(name(100, 6)).contains(name(100, 5), name(100, 7), name(101, 1));
