@@ -142,7 +142,9 @@ class RunningBackupTest {
         start(GuestType.QEMU);
         assertThat(node.await(submit("mode=stop", "stopwait=2"))).isEqualTo("OK");
         assertThat(node.runtime.calls).containsExactly("shutdown 100 120", "start 100", "capture");
-        assertThat(node.runtime.guests.get(100L).settings()).containsEntry("freeze", "1");
+        assertThat(node.runtime.guests.values())
+                .singleElement()
+                .satisfies(started -> assertThat(started.settings()).containsEntry("freeze", "1"));
         assertThat(node.config(100)).doesNotContain("freeze");
     }
 
