@@ -57,6 +57,13 @@ record Trigger(String subject, String headline, String statement, Topic topic, b
                         false);
             case "backup.failed" -> backup(event, "failed", Severity.ERROR);
             case "backup.unpruned" -> backup(event, "could not prune", Severity.WARNING);
+            case "backup.damaged" ->
+                new Trigger(
+                        "archives on " + event.node(),
+                        "verification on " + event.node() + " failed",
+                        "The archive " + what.text("archive") + " is damaged" + reason(what),
+                        new Topic("vzdump", Severity.ERROR, event.node(), ""),
+                        false);
             case GUEST_HALTED ->
                 new Trigger(
                         "guests of " + event.node(),

@@ -267,6 +267,14 @@ class LedgerTest {
     }
 
     @Test
+    void aDamagedArchiveIsReported() {
+        record(what("backup.damaged", "archive", "a.qva").with("guest", 100).withReason("wrong checksum"));
+        assertThat(run(100))
+                .singleElement()
+                .satisfies(message -> assertThat(message.text()).contains("a.qva", "wrong checksum"));
+    }
+
+    @Test
     void aGuestThatKeepsHaltingIsReportedOnce() {
         var halted =
                 what("guest.halted", "state", "io-error").with("guest", 100).withReason("delete files");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.events.Occurrence;
@@ -49,6 +50,11 @@ public final class BackupScheduler implements BackupSchedule {
 
     private String previousJobs = "";
     private Set<Long> previousOrphans = Set.of();
+
+    /** When the last round that brought the progress up to date began and ended, in seconds since the epoch. */
+    private long previousStart;
+
+    private long previousEnd;
     private volatile Instant lastObstacle = Instant.EPOCH;
     private volatile List<Finding> findings = List.of();
     private volatile boolean closing;
@@ -87,38 +93,67 @@ public final class BackupScheduler implements BackupSchedule {
             return;
         }
         long now = clock.instant().getEpochSecond();
+        boolean advanced = false;
         try {
             if (settled && tree.status().quorate()) {
-                start(advance(jobs, now));
+                advanced = advance(jobs, now);
+                if (advanced) {
+                    start(batches(jobs));
+                }
                 removeOrphans();
             }
         } finally {
             findings = survey.findings(now);
+            if (advanced) {
+                previousStart = now;
+                previousEnd = clock.instant().getEpochSecond();
+            }
         }
     }
 
-    /** Brings the progress of this node's guests up to date, and returns the batches that wait. */
-    private List<Batch> advance(Coverage.Jobs jobs, long now) throws TreeException, InterruptedException {
+    /** Returns the earliest time that can still start a backup. The duration of the previous round does not count against the grace. */
+    private long horizon(long now) {
+        long limit = now - Progress.GRACE_SECONDS;
+        return previousEnd >= limit ? Math.min(previousStart, limit) : limit;
+    }
+
+    /** Brings the progress of this node's guests up to date. Returns false, and writes nothing, if the jobs were outdated. */
+    private boolean advance(Coverage.Jobs jobs, long now) throws TreeException, InterruptedException {
         var requests = store.requests();
-        var guests = coverage.guestsOf(self);
-        var queued = new HashMap<String, Map<Coverage.Guest, Long>>();
-        for (var guest : guests) {
-            Consumer<Map<String, Progress>> edit = known -> advance(known, guest, jobs, requests, now);
+        long horizon = horizon(now);
+        BiConsumer<Coverage.Guest, Map<String, Progress>> edit = (guest, known) -> {
+            if (coverage.isInPlace(guest)) {
+                advance(known, guest, jobs, requests, horizon, now);
+            }
+        };
+        var outdated = new ArrayList<Coverage.Guest>();
+        for (var guest : coverage.guestsOf(self)) {
             var stored = store.read(guest.id());
             var wanted = new HashMap<>(stored);
-            edit.accept(wanted);
+            edit.accept(guest, wanted);
             if (!wanted.equals(stored)) {
-                ClusterTree.await(tree.sync());
-                if (!coverage.jobs().content().equals(jobs.content())) {
-                    return List.of();
-                }
-                if (!coverage.isInPlace(guest)) {
-                    continue;
-                }
-                store.update(guest.id(), edit);
+                outdated.add(guest);
             }
-            wanted.forEach((job, progress) -> {
-                if (progress.isQueued() && !host.awaitsStart(guest.id())) {
+        }
+        if (!outdated.isEmpty()) {
+            ClusterTree.await(tree.sync());
+            if (!coverage.jobs().content().equals(jobs.content())) {
+                return false;
+            }
+            store.updateAll(outdated, edit);
+        }
+        return true;
+    }
+
+    /** Returns the batches that wait. */
+    private List<Batch> batches(Coverage.Jobs jobs) throws TreeException {
+        var queued = new HashMap<String, Map<Coverage.Guest, Long>>();
+        for (var guest : coverage.guestsOf(self)) {
+            store.read(guest.id()).forEach((job, progress) -> {
+                if (progress.isQueued()
+                        && !running.contains(job)
+                        && !host.awaitsStart(guest.id())
+                        && !host.isMigrating(guest.id())) {
                     queued.computeIfAbsent(job, _ -> new HashMap<>()).put(guest, progress.queued());
                 }
             });
@@ -130,7 +165,7 @@ public final class BackupScheduler implements BackupSchedule {
                     .sorted(Comparator.<Coverage.Guest>comparingLong(guest -> waiting.getOrDefault(guest, 0L))
                             .thenComparingLong(Coverage.Guest::id))
                     .toList();
-            if (!order.isEmpty() && job.problem().isEmpty() && !running.contains(job.id())) {
+            if (!order.isEmpty() && job.problem().isEmpty()) {
                 batches.add(new Batch(job, order, waiting.getOrDefault(order.getFirst(), 0L)));
             }
         }
@@ -142,6 +177,7 @@ public final class BackupScheduler implements BackupSchedule {
             Coverage.Guest guest,
             Coverage.Jobs jobs,
             Map<String, Long> requests,
+            long horizon,
             long now) {
         var before = Map.copyOf(known);
         known.clear();
@@ -152,7 +188,7 @@ public final class BackupScheduler implements BackupSchedule {
                 known.put(job.id(), progress);
             } else if (job.problem().isEmpty() && jobs.covers(job, guest)) {
                 var current = progress == null ? Progress.initial(job.times(), now) : progress;
-                known.put(job.id(), current.advanced(job.times(), requests.getOrDefault(job.id(), 0L), now));
+                known.put(job.id(), current.advanced(job.times(), requests.getOrDefault(job.id(), 0L), horizon, now));
             }
         }
     }

@@ -92,16 +92,20 @@ record BackupSurvey(String self, ClusterTree tree, JobHost host, Coverage covera
         var findings = new ArrayList<Finding>();
         for (var job : jobs.all()) {
             if (job.definition().isEnabled()) {
-                checkDefinition(job, jobs, ids, findings);
+                checkDefinition(job, jobs, ids, now, findings);
                 checkGuests(job, byJob.getOrDefault(job.id(), List.of()), findings);
             }
         }
         return findings;
     }
 
-    private void checkDefinition(Coverage.Job job, Coverage.Jobs jobs, Set<Long> guests, List<Finding> findings) {
+    private void checkDefinition(
+            Coverage.Job job, Coverage.Jobs jobs, Set<Long> guests, long now, List<Finding> findings) {
         var remedy = "correct the job with 'quorate backup-job set " + job.id() + "', or in " + JobsConfig.FILE;
         job.problem().ifPresent(problem -> findings.add(warning(job, "cannot run: " + problem, remedy)));
+        if (job.times().hasEnded(now)) {
+            findings.add(warning(job, "never runs: its schedule has no future time", remedy));
+        }
         var unapplied = job.definition().unappliedKeys();
         if (!unapplied.isEmpty()) {
             boolean unknown = !JobsConfig.KEYS.keys().containsAll(unapplied);

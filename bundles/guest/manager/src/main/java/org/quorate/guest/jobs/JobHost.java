@@ -21,6 +21,9 @@ public interface JobHost {
     /** Returns whether a guest is yet to be started after the boot, which its backup would prevent. */
     boolean awaitsStart(long guest);
 
+    /** Returns whether a guest has the lock of a migration. */
+    boolean isMigrating(long guest);
+
     /** Returns whether a node is in the membership. */
     boolean isOnline(String node);
 

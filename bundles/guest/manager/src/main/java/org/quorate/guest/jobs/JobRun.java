@@ -57,7 +57,18 @@ record JobRun(
                     log.accept("skipping guest " + guest.id() + ", which has left this node or the run");
                     continue;
                 }
+                if (host.isMigrating(guest.id())) {
+                    log.accept("guest " + guest.id() + " is migrating, and stays queued");
+                    continue;
+                }
                 var error = attempt(current.get(), guest, progress, log);
+                if (error.isPresent() && host.isMigrating(guest.id()) && coverage.isInPlace(guest)) {
+                    store.update(
+                            guest.id(),
+                            all -> all.computeIfPresent(job.id(), (_, known) -> known.withStarts(progress.starts())));
+                    log.accept("guest " + guest.id() + " has begun to migrate, and stays queued");
+                    continue;
+                }
                 if (error.isPresent() && !coverage.isInPlace(guest)) {
                     log.accept("guest " + guest.id() + " has left this node; its backup follows it");
                     continue;
@@ -115,14 +126,11 @@ record JobRun(
 
     /** Ends a run that an operator has stopped. Its remaining guests become overdue. */
     private void withdraw(Coverage.Job job, List<Coverage.Guest> guests) throws TreeException, InterruptedException {
-        for (var guest : guests) {
+        store.updateAll(guests, (guest, jobs) -> {
             if (coverage.isInPlace(guest)) {
-                store.update(
-                        guest.id(),
-                        jobs -> jobs.computeIfPresent(
-                                job.id(), (_, known) -> known.isQueued() ? known.dequeued(now()) : known));
+                jobs.computeIfPresent(job.id(), (_, known) -> known.isQueued() ? known.dequeued(now()) : known);
             }
-        }
+        });
     }
 
     private long now() {

@@ -42,24 +42,33 @@ public final class Outcomes {
                 .filter(each -> each.target().equals(target))
                 .map(JobsConfig.Job::id)
                 .collect(Collectors.toSet());
-        record(guest, job, error, jobs::contains, false);
+        announce(guest, job, error);
+        record(guest, error, jobs::contains, false);
     }
 
-    /** Records the queued backup of a job. */
+    /** Records the queued backup of a job. If the write fails, the backup is repeated, so there is no event. */
     void scheduled(long guest, String job, Optional<String> error) throws TreeException, InterruptedException {
-        record(guest, job, error, job::equals, true);
+        record(guest, error, job::equals, true);
+        announce(guest, job, error);
     }
 
-    private void record(long guest, String job, Optional<String> error, Predicate<String> counts, boolean wasQueued)
+    private static String excerpt(String error) {
+        return Excerpt.of(error.isBlank() ? "unknown error" : error.strip(), MAX_ERROR_CHARS);
+    }
+
+    private void announce(long guest, String job, Optional<String> error) {
+        error.map(Outcomes::excerpt)
+                .ifPresent(reason -> events.accept(
+                        Occurrence.of("backup.failed", Severity.WARNING, "the backup of guest " + guest + " failed")
+                                .withReason(reason)
+                                .withActor(Author.current().map(Author::user).orElse(""))
+                                .with("guest", guest)
+                                .with("job", job)));
+    }
+
+    private void record(long guest, Optional<String> error, Predicate<String> counts, boolean wasQueued)
             throws TreeException, InterruptedException {
-        var text = error.map(
-                message -> Excerpt.of(message.isBlank() ? "unknown error" : message.strip(), MAX_ERROR_CHARS));
-        text.ifPresent(reason -> events.accept(
-                Occurrence.of("backup.failed", Severity.WARNING, "the backup of guest " + guest + " failed")
-                        .withReason(reason)
-                        .withActor(Author.current().map(Author::user).orElse(""))
-                        .with("guest", guest)
-                        .with("job", job)));
+        var text = error.map(Outcomes::excerpt);
         long now = clock.instant().getEpochSecond();
         store.update(
                 guest,

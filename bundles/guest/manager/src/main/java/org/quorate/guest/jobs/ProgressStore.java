@@ -2,13 +2,17 @@ package org.quorate.guest.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.quorate.guest.jobs.core.Progress;
@@ -32,6 +36,9 @@ public final class ProgressStore {
 
     /** Serializes the writers of this node: the rounds, the runs, and manual backups. */
     private static final ReentrantLock WRITER = new ReentrantLock();
+
+    /** How many writes are under way at once. More would delay the other writers of the cluster. */
+    private static final int WINDOW = 64;
 
     private record Parsed(String content, Map<String, Progress> jobs) {}
 
@@ -75,27 +82,58 @@ public final class ProgressStore {
     void update(long guest, Consumer<Map<String, Progress>> edit) throws TreeException, InterruptedException {
         WRITER.lockInterruptibly();
         try {
-            var before = read(guest);
-            var jobs = new TreeMap<>(before);
-            edit.accept(jobs);
-            if (jobs.isEmpty()) {
-                delete(guest);
-            } else if (!jobs.equals(before)) {
-                var text = new StringBuilder();
-                jobs.forEach((job, progress) -> text.append(format(job, progress)));
-                tree.makeFolders(DIRECTORY);
-                ClusterTree.await(tree.put(path(guest), text.toString().getBytes(UTF_8)));
-            }
+            await(submit(guest, edit));
         } finally {
             WRITER.unlock();
         }
     }
 
-    void delete(long guest) throws TreeException, InterruptedException {
-        try {
-            if (tree.has(path(guest))) {
-                ClusterTree.await(tree.delete(path(guest)));
+    /** Changes the progress of many guests, without waiting for each write before the next one. */
+    void updateAll(List<Coverage.Guest> guests, BiConsumer<Coverage.Guest, Map<String, Progress>> edit)
+            throws TreeException, InterruptedException {
+        for (int first = 0; first < guests.size(); first += WINDOW) {
+            WRITER.lockInterruptibly();
+            try {
+                var writes = new ArrayList<CompletableFuture<Long>>();
+                for (var guest : guests.subList(first, Math.min(first + WINDOW, guests.size()))) {
+                    writes.add(submit(guest.id(), jobs -> edit.accept(guest, jobs)));
+                }
+                for (var write : writes) {
+                    await(write);
+                }
+            } finally {
+                WRITER.unlock();
             }
+        }
+    }
+
+    private CompletableFuture<Long> submit(long guest, Consumer<Map<String, Progress>> edit)
+            throws TreeException, InterruptedException {
+        var before = read(guest);
+        var jobs = new TreeMap<>(before);
+        edit.accept(jobs);
+        if (jobs.isEmpty() && tree.has(path(guest))) {
+            return tree.delete(path(guest));
+        }
+        if (jobs.equals(before)) {
+            return CompletableFuture.completedFuture(0L);
+        }
+        var text = new StringBuilder();
+        jobs.forEach((job, progress) -> text.append(format(job, progress)));
+        tree.makeFolders(DIRECTORY);
+        return tree.put(path(guest), text.toString().getBytes(UTF_8));
+    }
+
+    void delete(long guest) throws TreeException, InterruptedException {
+        if (tree.has(path(guest))) {
+            await(tree.delete(path(guest)));
+        }
+    }
+
+    /** Another node may have deleted the file first. */
+    private static void await(CompletableFuture<Long> change) throws TreeException, InterruptedException {
+        try {
+            ClusterTree.await(change);
         } catch (TreeException e) {
             if (e.error() != TreeError.ENOENT) {
                 throw e;

@@ -13,7 +13,8 @@ import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.spi.guest.DiskImages;
 
 /** Returns a guest to its state before a backup, and deletes the backup's temporary files. */
-record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot)
+record BackupCleanup(
+        GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot, LateShutdowns late)
         implements Journal.Settlement {
     /** The key of the temporary files. */
     static final String FILES = "files";
@@ -23,6 +24,10 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(60);
 
+    BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot) {
+        this(host, memberships, streams, boot, new LateShutdowns(host, memberships, boot));
+    }
+
     /** Comes to the files last, because their storage may hang. */
     @Override
     public void run(Journal.Entry entry, Consumer<String> log) throws GuestException, InterruptedException {
@@ -31,7 +36,7 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
             if (entry.get(SNAPSHOT).isPresent()) {
                 streams.requireImages().release(guest.id(), DiskImages.BACKUP);
             }
-            if (boot.restart(guest.id()).isPresent()) {
+            if (owedRestart(guest).isPresent()) {
                 try (var reserved = host.reserve(guest, "start", GuestHost.BUSY_TIMEOUT)) {
                     restart(guest, reserved, log);
                 }
@@ -48,7 +53,7 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
         }
     }
 
-    /** Shuts a running guest down for a backup. A container that does not react in time is powered off, and a VM keeps running. */
+    /** Shuts a running guest down for a backup. A container that does not react in time is powered off, and a VM is left to {@link LateShutdowns}. */
     void stop(GuestId guest, ReservedGuest reserved, Duration timeout, Consumer<String> log)
             throws GuestException, InterruptedException {
         reserved.requireStartable(host.files().committed(guest), false);
@@ -68,7 +73,13 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
             reserved.shutdown(timeout, !guest.isVm(), log);
         } catch (GuestException e) {
             if (host.activity(guest).isPresent()) {
-                boot.settle(guest.id());
+                if (guest.isVm() && boot.restart(guest.id()).isPresent()) {
+                    record(guest, BootRecord.Restart.LATE);
+                    late.watch(guest);
+                    log.accept("it is started again if it completes the shutdown later");
+                } else {
+                    boot.settle(guest.id());
+                }
             }
             throw e;
         }
@@ -88,7 +99,7 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
     /** Starts a guest that {@link #stop} has stopped, unless an operator or HA wants it stopped. Does nothing for any other guest. */
     void restart(GuestId guest, ReservedGuest reserved, Consumer<String> log)
             throws GuestException, InterruptedException {
-        var state = boot.restart(guest.id());
+        var state = owedRestart(guest);
         if (state.isPresent() && !host.reservations().isCancelled(guest) && isWanted(guest)) {
             if (state.get() == BootRecord.Restart.STOPPING) {
                 // It has been asked to shut down, and would do so after this call.
@@ -103,9 +114,13 @@ record BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams stre
         }
     }
 
+    private Optional<BootRecord.Restart> owedRestart(GuestId guest) {
+        return boot.restart(guest.id()).filter(state -> state != BootRecord.Restart.LATE);
+    }
+
     /** Gives up the restart that an earlier backup has failed to do. */
     void forgetRestart(GuestId guest) {
-        if (boot.restart(guest.id()).isPresent()) {
+        if (owedRestart(guest).isPresent()) {
             boot.settle(guest.id());
         }
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -39,6 +40,7 @@ import org.quorate.threads.Supervised;
 @OnDemand(Subsystem.GUESTS)
 public final class BackupJobService implements BackupSchedule, HealthCheck, JobHost {
     private static final long STOP_SECONDS = 3;
+    private static final long SURVEY_SECONDS = 10;
 
     private final GuestHost host;
     private final GuestManager manager;
@@ -46,6 +48,7 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
     private final MachineBoot boot;
     private final Demands demands;
     private final BackupScheduler scheduler;
+    private final DamagedArchives damaged;
     private final ScheduledExecutorService timer =
             Supervised.executor(Thread.ofVirtual().name("quorate-backup-jobs").factory());
 
@@ -70,6 +73,8 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
                 InstantSource.system(),
                 ZoneId.systemDefault());
         JobScheduler.repeat(timer, scheduler::round);
+        damaged = new DamagedArchives(host);
+        timer.scheduleWithFixedDelay(damaged::refresh, 0, SURVEY_SECONDS, TimeUnit.SECONDS);
     }
 
     @Deactivate
@@ -93,7 +98,8 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
 
     @Override
     public List<Finding> check() {
-        return scheduler.findings();
+        return Stream.concat(scheduler.findings().stream(), damaged.findings().stream())
+                .toList();
     }
 
     @Override
@@ -126,6 +132,15 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
                             .find(guest)
                             .filter(file -> file.isSet("onboot"))
                             .isPresent();
+        } catch (GuestException _) {
+            return false; // The backup reports that the file cannot be read.
+        }
+    }
+
+    @Override
+    public boolean isMigrating(long guest) {
+        try {
+            return host.files().find(guest).filter(GuestBackup::isMigrating).isPresent();
         } catch (GuestException _) {
             return false; // The backup reports that the file cannot be read.
         }

@@ -22,7 +22,9 @@ final class BootRecord {
     /** How far a backup has come with a guest that was running. */
     enum Restart {
         STOPPING,
-        STOPPED
+        STOPPED,
+        /** The backup has given up, but the VM may still complete its shutdown. */
+        LATE
     }
 
     private final Path file;
@@ -84,6 +86,15 @@ final class BootRecord {
         return Stream.of(Restart.values())
                 .filter(state -> lines.contains(state + " " + id))
                 .findFirst();
+    }
+
+    /** Lists the guests in a state. */
+    synchronized List<Long> guests(Restart state) {
+        isDue();
+        return lines.stream()
+                .filter(line -> line.matches(state + " [0-9]{1,9}"))
+                .map(line -> Long.valueOf(line.substring(line.indexOf(' ') + 1)))
+                .toList();
     }
 
     private boolean removeRestart(long id) {

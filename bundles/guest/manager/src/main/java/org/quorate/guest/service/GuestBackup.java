@@ -2,11 +2,8 @@ package org.quorate.guest.service;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -15,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -23,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.archive.ArchiveWriter;
-import org.quorate.guest.archive.ReserveStreams;
 import org.quorate.guest.archive.VolumeStreams;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.spi.guest.DiskImages;
@@ -45,9 +40,20 @@ final class GuestBackup {
     private static final Duration POLL = Duration.ofMillis(200);
 
     /** What the backups of a node share. */
-    record Services(BackupCleanup cleanup, Journal journal) {
-        Services(BackupCleanup cleanup) {
-            this(cleanup, new Journal(cleanup.host(), "backup", cleanup));
+    record Services(BackupCleanup cleanup, Journal journal, BackupTarget.Opener targets) {
+        Services(BackupCleanup cleanup, BackupTarget.Opener targets) {
+            this(cleanup, new Journal(cleanup.host(), "backup", cleanup), targets);
+        }
+
+        /** Continues the cleanups of an earlier process in the background. */
+        void recover() {
+            journal.recover();
+            cleanup.late().recover();
+        }
+
+        void close() {
+            journal.close();
+            cleanup.late().close();
         }
     }
 
@@ -61,6 +67,7 @@ final class GuestBackup {
     private final VolumeStreams streams;
     private final BackupCleanup cleanup;
     private final Journal journal;
+    private final BackupTarget.Opener targets;
     private final BackupOptions options;
     private final GuestId guest;
     private final Consumer<String> log;
@@ -68,6 +75,7 @@ final class GuestBackup {
     GuestBackup(Services services, BackupOptions options, GuestId guest, Consumer<String> log) {
         cleanup = services.cleanup();
         journal = services.journal();
+        targets = services.targets();
         host = cleanup.host();
         streams = cleanup.streams();
         this.options = options;
@@ -78,9 +86,17 @@ final class GuestBackup {
     /** Refuses a guest that cannot be backed up now. */
     static GuestFile check(GuestHost host, GuestId guest) throws GuestException, InterruptedException {
         var file = host.files().committed(guest);
+        if (isMigrating(file)) {
+            throw new GuestException(
+                    Kind.CONFLICT, guest + " is migrating; back it up on its new node when the migration has ended");
+        }
         file.requireUnlocked();
         file.requireValid();
         return file;
+    }
+
+    static boolean isMigrating(GuestFile file) {
+        return "migrate".equals(file.settings().get("lock"));
     }
 
     BackupResult.Saved run() throws GuestException, InterruptedException {
@@ -113,15 +129,15 @@ final class GuestBackup {
     private void write(Path draft, Journal.Entry entry) throws GuestException, IOException, InterruptedException {
         Files.deleteIfExists(draft);
         SpaceReserve.of(options.directory()).require(0);
-        var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(DurableFiles.PRIVATE));
-        try (var file = Files.newByteChannel(
-                        draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);
-                var archive = new ArchiveWriter(
-                        ReserveStreams.into(options.directory(), Channels.newOutputStream(file)), options.compress());
+        try (var target = targets.open(draft);
+                var archive = new ArchiveWriter(target, options.compress());
                 var reserved = reserve()) {
             fill(archive, reserved, entry);
         } catch (GuestException | IOException | InterruptedException | RuntimeException e) {
-            Files.deleteIfExists(draft);
+            if (!(e.getCause() instanceof BackupTarget.StalledException
+                    || e instanceof BackupTarget.StalledException)) {
+                Files.deleteIfExists(draft); // Otherwise the journal deletes it in the background.
+            }
             throw e;
         }
     }
@@ -129,6 +145,7 @@ final class GuestBackup {
     private void fill(ArchiveWriter archive, ReservedGuest reserved, Journal.Entry entry)
             throws GuestException, InterruptedException {
         try {
+            startIfLate(reserved);
             var config = check(host, guest);
             if (host.activity(guest).isEmpty()) {
                 cleanup.forgetRestart(guest);
@@ -146,6 +163,15 @@ final class GuestBackup {
             }
         } catch (IOException e) {
             throw failure(e); // Before the reservation ends, which clears the interrupt of a stop request.
+        }
+    }
+
+    /** A VM that has just completed the shutdown for an earlier backup must not stay down during this one. */
+    private void startIfLate(ReservedGuest reserved) throws InterruptedException {
+        try {
+            cleanup.late().startIfExited(guest, reserved, log);
+        } catch (GuestException e) {
+            log.accept("not started again yet; the attempts continue: " + e.getMessage());
         }
     }
 

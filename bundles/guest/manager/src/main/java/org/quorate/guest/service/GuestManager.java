@@ -49,6 +49,7 @@ public final class GuestManager implements Guests, HealthCheck {
     volatile Supplier<Optional<BackupArchives>> archives = Optional::empty;
 
     volatile Supplier<Optional<DiskImages>> images = Optional::empty;
+    volatile BackupTarget.Opener targets = BackupTarget::create;
     private final VolumeStreams streams = new VolumeStreams(() -> images.get());
     private final GuestHost host;
     private final GuestTasks tasks;
@@ -83,13 +84,14 @@ public final class GuestManager implements Guests, HealthCheck {
         memberships = new Memberships(host.files(), () -> Optional.ofNullable(accounts), () -> ha.get());
         power = new PowerRequests(host, memberships, this.tasks, boot);
         bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
-        backups = new GuestBackup.Services(new BackupCleanup(host, memberships, streams, boot));
+        backups = new GuestBackup.Services(
+                new BackupCleanup(host, memberships, streams, boot), file -> targets.open(file));
         restores = new Journal(host, "restore", new Replacement.Cleanup(host));
     }
 
     /** Cleans up after the backups and restores of an earlier process, in the background. */
     void recover() {
-        backups.journal().recover();
+        backups.recover();
         restores.recover();
     }
 
@@ -107,7 +109,7 @@ public final class GuestManager implements Guests, HealthCheck {
         if (coldStart != null) {
             coldStart.interrupt();
         }
-        backups.journal().close();
+        backups.close();
         restores.close();
         tasks.close();
     }

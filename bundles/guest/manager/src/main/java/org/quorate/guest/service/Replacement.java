@@ -1,5 +1,6 @@
 package org.quorate.guest.service;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
@@ -34,6 +35,12 @@ final class Replacement implements Restoration.Target {
     private static final String FIREWALL = "firewall";
     private static final String LAYOUT = "layout";
     private static final String SWITCHED = "switched";
+
+    /** The digest of the configuration that lists the new volumes as unused. */
+    private static final String LISTED = "listed";
+
+    /** Precedes the ID of a new volume in the key of its size. */
+    private static final String SIZE = "size.";
 
     private final GuestHost host;
     private final Memberships memberships;
@@ -144,10 +151,16 @@ final class Replacement implements Restoration.Target {
     }
 
     private void noteVolume(Volume volume) throws GuestException, InterruptedException {
-        Objects.requireNonNull(entry).append(NEW, volume.id());
+        var record = Objects.requireNonNull(entry);
+        record.append(NEW, volume.id());
         var edit = new ConfigEdit(host, host.files().committed(guest));
         edit.set(edit.freeUnusedKey(), volume.id(), false);
         edit.write(_ -> {});
+        record.put(Map.of(
+                LISTED,
+                host.files().local(guest).config().digest(),
+                SIZE + volume.id(),
+                Long.toString(volume.bytes())));
     }
 
     /** Writes the new configuration with a lock, which stays until the firewall and the layout match it. */
@@ -222,13 +235,55 @@ final class Replacement implements Restoration.Target {
             host.files().sync(guest);
             var file = host.files().read(guest, host.files().node()).orElse(null);
             if (file == null) {
-                return; // It has been destroyed, or has moved with its list of unused disks.
+                // A search can miss a file that is being renamed.
+                var found = host.files().find(guest.id());
+                var moved = found.isPresent() ? found : host.files().find(guest.id());
+                if (moved.isPresent()) {
+                    settleMoved(moved.get(), entry, log);
+                }
+                return;
             }
             if (entry.get(OLD).isPresent() && LOCK.equals(file.settings().get("lock"))) {
                 complete(file, entry);
             }
             for (var volume : entry.list(entry.get(SWITCHED).isPresent() ? OLD : NEW)) {
                 discard(guest, volume, log);
+            }
+        }
+
+        /**
+         * Only the guest's node may edit its configuration. That node may also have given a volume's name to another disk, so a volume is
+         * deleted only if the configuration and its size are as the restore left them.
+         */
+        private void settleMoved(GuestFile file, Journal.Entry entry, Consumer<String> log)
+                throws GuestException, InterruptedException {
+            var guest = entry.guest();
+            if (host.storage().get().isEmpty()) {
+                throw guest.error(Kind.FAILED, "the storage service has not started");
+            }
+            boolean switched = entry.get(SWITCHED).isPresent();
+            boolean untouched = !switched
+                    && entry.get(LISTED).equals(Optional.of(file.config().digest()));
+            var outcomes = new ArrayList<String>();
+            for (var volume : entry.list(switched ? OLD : NEW)) {
+                var kept = volume + (switched ? " was replaced" : " may be incomplete") + "; check it, and delete it";
+                try {
+                    var size = host.volumes().find(volume).map(found -> Long.toString(found.bytes()));
+                    if (size.isPresent() && untouched && size.equals(entry.get(SIZE + volume))) {
+                        host.volumes().free(volume);
+                        outcomes.add("the incomplete " + volume + " was deleted; remove its unused entry");
+                    } else if (size.isPresent() || host.volumes().outage(volume).isPresent()) {
+                        outcomes.add(kept);
+                    }
+                } catch (StorageException e) {
+                    outcomes.add(kept + " (" + e.getMessage() + ")");
+                }
+            }
+            if (!outcomes.isEmpty()) {
+                var message = guest + " has moved to node " + file.node() + " after an interrupted restore: "
+                        + String.join("; ", outcomes);
+                log.accept("warning: " + message);
+                host.record(guest, "failed", Severity.WARNING, message);
             }
         }
 

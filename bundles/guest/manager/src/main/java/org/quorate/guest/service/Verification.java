@@ -1,7 +1,5 @@
 package org.quorate.guest.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -9,6 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.access.Caller;
+import org.quorate.events.Occurrence;
+import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.archive.ArchiveReader;
@@ -16,11 +16,13 @@ import org.quorate.guest.archive.Transfer;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.support.DurableFiles;
 import org.quorate.tasks.Cancellation;
+import org.quorate.tree.Author;
 
 /** Performs one request to read a whole archive, and records the result alongside it. The constructor checks the request. */
 final class Verification {
     private static final String TASK = "verify";
 
+    private final GuestHost host;
     private final String name;
     private final Path file;
     private final Path marker;
@@ -28,6 +30,7 @@ final class Verification {
 
     Verification(GuestHost host, Caller caller, Map<String, String> request)
             throws GuestException, InterruptedException {
+        this.host = host;
         var parameters = new Parameters(TASK, request);
         name = parameters.text("archive").orElse("");
         bytesPerSecond = parameters.bandwidth("restore", caller, host.files());
@@ -36,7 +39,7 @@ final class Verification {
         if (!name.endsWith(".qva")) {
             throw parameters.invalid(name + " is not a .qva archive; archives of Proxmox VE need Proxmox VE");
         }
-        marker = Path.of(file + ".damaged");
+        marker = DamagedArchives.marker(file);
     }
 
     String submit(GuestTasks tasks, Caller caller) throws GuestException {
@@ -69,13 +72,22 @@ final class Verification {
         log.accept(name + " is intact");
     }
 
-    /** Marks the archive, unless the failure says nothing about its content. Returns the end of the error message. */
+    /** Reports and marks the archive, unless the failure says nothing about its content. Returns the end of the error message. */
     private String mark(IOException failure) {
         if (failure instanceof ArchiveReader.NewerFormatException || !Files.isReadable(file)) {
             return "";
         }
+        var reason = String.valueOf(failure.getMessage());
+        var event = Occurrence.of("backup.damaged", Severity.ERROR, "the archive " + name + " is damaged")
+                .withReason(reason)
+                .withActor(Author.current().map(Author::user).orElse(""))
+                .with("archive", name);
+        host.events()
+                .accept(DamagedArchives.guest(file)
+                        .map(id -> event.with("guest", id.longValue()))
+                        .orElse(event));
         try {
-            DurableFiles.write(marker, DurableFiles.PRIVATE, (failure.getMessage() + "\n").getBytes(UTF_8));
+            new DamagedArchives(host).mark(file, reason);
             return "";
         } catch (IOException e) {
             return "; it cannot be marked as damaged: " + e;

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +38,15 @@ class BackupSchedulerTest {
     private static final String NIGHTLY = "vzdump: nightly\n\tschedule 02:30\n\tall 1\n";
 
     private volatile Instant now = time("2027-01-08T12:00");
-    private final MemoryTree tree = new MemoryTree(() -> now);
+    private volatile Runnable onSync = () -> {};
+    private final MemoryTree tree = new MemoryTree(() -> now) {
+        @Override
+        public CompletableFuture<Long> sync() {
+            onSync.run();
+            return super.sync();
+        }
+    };
+    private final Set<Long> migrating = new HashSet<>();
     private final List<String> backups = new CopyOnWriteArrayList<>();
     private final List<String> tasks = new CopyOnWriteArrayList<>();
     private final List<Occurrence> events = new CopyOnWriteArrayList<>();
@@ -93,6 +103,11 @@ class BackupSchedulerTest {
         @Override
         public boolean awaitsStart(long guest) {
             return booting.contains(guest);
+        }
+
+        @Override
+        public boolean isMigrating(long guest) {
+            return migrating.contains(guest);
         }
 
         @Override
@@ -453,5 +468,68 @@ class BackupSchedulerTest {
                 .hasSize(3 * 5000);
         assertThat(tasks).hasSize(2).allMatch(status -> status.length() < 200);
         assertThat(findings(n1)).singleElement().asString().endsWith("and 4980 more: no space");
+    }
+
+    @Test
+    void aMigratingGuestStaysQueuedWithoutUsingUpItsStarts() throws Exception {
+        configure(NIGHTLY);
+        during = guest -> {
+            if (guest != 200) {
+                migrating.addAll(Set.of(100L, 101L));
+                throw new GuestException(Kind.FAILED, "a migration has cancelled the snapshot");
+            }
+        };
+        assertThat(at("2027-01-09T02:30")).containsExactly("200@n2");
+        assertThat(tasks).containsExactly("OK", "OK");
+        for (int aborted = 0; aborted < 4; aborted++) {
+            migrating.clear();
+            assertThat(settle()).isEmpty();
+        }
+        assertThat(states()).containsExactly("queued", "queued", "ok");
+        during = _ -> {};
+        move(100, "n1", "n2");
+        migrating.clear();
+        assertThat(at("2027-01-09T04:00")).containsExactly("101@n1", "100@n2");
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void queueingManyGuestsNeedsOneSync() throws Exception {
+        LongStream.range(1000, 1300).forEach(guest -> put("n1", guest));
+        configure(NIGHTLY);
+        LongStream.range(100, 1300).forEach(booting::add);
+        var syncs = new AtomicInteger();
+        onSync = syncs::incrementAndGet;
+        now = time("2027-01-09T02:30");
+        n1.round();
+        assertThat(states()).filteredOn("queued"::equals).hasSize(302);
+        assertThat(syncs).hasValue(1);
+    }
+
+    @Test
+    void aSlowRoundSkipsNoOtherJob() throws Exception {
+        configure("vzdump: a\n\tschedule 02:30\n\tvmid 100\n\nvzdump: b\n\tschedule 02:31\n\tvmid 101\n");
+        onSync = () -> now = time("2027-01-09T02:50");
+        assertThat(at("2027-01-09T02:30")).containsExactly("100@n1", "101@n1");
+    }
+
+    @Test
+    void aScheduleThatNeverComesIsReported() throws Exception {
+        configure("vzdump: a\n\tschedule 02-30 02:00\n\tall 1\n");
+        assertThat(findings(n1)).containsExactly("backup job a never runs: its schedule has no future time");
+    }
+
+    @Test
+    void aBackupThatIsRepeatedAfterALossOfQuorumIsNoFailure() throws Exception {
+        configure(NIGHTLY + "\tnode n2\n");
+        during = _ -> {
+            tree.setQuorate(false);
+            throw new GuestException(Kind.CONFLICT, "no quorum");
+        };
+        at("2027-01-09T02:30");
+        during = _ -> {};
+        tree.setQuorate(true);
+        assertThat(at("2027-01-09T02:35")).containsExactly("200@n2");
+        assertThat(events).isEmpty();
     }
 }

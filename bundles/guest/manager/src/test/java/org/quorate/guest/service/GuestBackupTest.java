@@ -149,7 +149,7 @@ class GuestBackupTest {
 
     @Test
     void aGuestThatFailsItsCheckDoesNotPreventTheOthers() throws Exception {
-        node.vm(100, "lock: migrate");
+        node.vm(100, "lock: rollback");
         node.vm(101, "name: b");
         node.vm(102, "memory: plenty");
         assertThat(node.await(node.manager.backUp(ROOT, parameters("all=1")))).contains("VM 100 is locked", "VM 102: ");
@@ -181,5 +181,34 @@ class GuestBackupTest {
             assertThat(extents.readNBytes(extents.readInt())[70_000 - 65_536]).isEqualTo((byte) 7);
             assertThat(extents.readLong()).isEqualTo(size);
         }
+    }
+
+    @Test
+    void aMigratingGuestIsNotToBeUnlocked() {
+        node.vm(100, "lock: migrate");
+        assertThatThrownBy(() -> node.manager.backUp(ROOT, parameters("vmid=100")))
+                .hasMessageContaining("VM 100 is migrating")
+                .hasMessageNotContaining("unlock");
+    }
+
+    @Test
+    void aFailedVerificationIsReported() throws Exception {
+        var archive = backUp(new byte[4096], "name: web");
+        node.volumes.write(archive, new byte[10]);
+        assertThat(node.await(node.manager.verifyBackup(ROOT, parameters("archive=" + archive))))
+                .isNotEqualTo("OK");
+        assertThat(node.events).contains("backup.damaged 100 root@pam");
+        var damaged = new DamagedArchives(node.host);
+        assertThat(damaged.survey())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.message()).contains("newest archive of guest 100 is damaged"));
+        node.volumes.write("local:backup/vzdump-qemu-101-2999_01_01-00_00_00.qva", new byte[1]);
+        assertThat(damaged.survey()).hasSize(1);
+        var newer = node.volumes.write("local:backup/vzdump-qemu-100-2999_01_01-00_00_00.qva", new byte[1]);
+        assertThat(damaged.survey()).isEmpty();
+        Files.delete(newer);
+        assertThat(damaged.survey()).hasSize(1);
+        Files.delete(node.volumes.path(archive));
+        assertThat(damaged.survey()).isEmpty();
     }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.guest.GuestException;
 import org.quorate.pve.formats.GuestType;
 
@@ -151,5 +153,28 @@ class RestoreInPlaceTest {
         assertUnchanged(node);
         node.tree.texts().put("ha/resources.cfg", "vm: 100\n\tstate stopped\n");
         assertThat(restore()).isEqualTo("OK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"untouched", "attached", "recreated"})
+    void aKilledRestoreOfAGuestThatHasMovedFreesOnlyWhatIsCertainlyItsOwn(String since) throws Exception {
+        var partial = "local:100/vm-100-disk-3.raw";
+        var crashes = new Crashes(node, directory);
+        node.volumes.onActivate = crashes::copy;
+        assertThat(restore()).isEqualTo("OK");
+        var crashed = crashes.copies().stream()
+                .filter(copy -> copy.config(100).contains("unused0: " + partial)
+                        && !copy.volumes.existing.contains("local:100/vm-100-disk-4.raw"))
+                .toList()
+                .getLast();
+        var config = crashed.config(100).replace("unused0", since.equals("attached") ? "scsi5" : "unused0");
+        crashed.volumes.write(partial, new byte[since.equals("recreated") ? 8192 : 4096]);
+        crashed.tree.texts().remove(GuestType.QEMU.path("n1", 100));
+        crashed.tree.texts().put(GuestType.QEMU.path("n2", 100), config);
+        Crashes.recover(crashed);
+        assertThat(crashed.events).contains("guest.failed 100 ");
+        assertThat(crashed.volumes.existing.contains(partial)).isEqualTo(!since.equals("untouched"));
+        assertThat(crashed.volumes.existing).containsAll(volumesBefore);
+        assertThat(crashed.read(GuestType.QEMU.path("n2", 100))).isEqualTo(config);
     }
 }

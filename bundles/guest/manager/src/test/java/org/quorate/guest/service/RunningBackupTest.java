@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.guest.service.TestNode.ROOT;
 import static org.quorate.guest.service.TestNode.parameters;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +50,11 @@ class RunningBackupTest {
         Arrays.fill(data, (byte) 7);
         node.volumes.write(DISK, data);
         node.manager.images = () -> Optional.of(images());
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        node.manager.close();
     }
 
     private DiskImages images() {
@@ -84,7 +94,11 @@ class RunningBackupTest {
     }
 
     private void awaitLog(String text) {
-        while (node.taskLog.stream().noneMatch(line -> line.contains(text))) {
+        await(() -> node.taskLog.stream().anyMatch(line -> line.contains(text)));
+    }
+
+    private void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
             assertThat(Thread.currentThread().isInterrupted())
                     .as(node.taskLog.toString())
                     .isFalse();
@@ -159,6 +173,53 @@ class RunningBackupTest {
         assertThat(files(node)).isEmpty();
     }
 
+    private void missTheShutdown() throws Exception {
+        start(GuestType.QEMU);
+        node.runtime.ignoresShutdown = true;
+        assertThat(node.await(submit("mode=stop"))).contains("did not shut down");
+        Crashes.awaitCleanup(node);
+        assertThat(awaitsRestart()).isTrue();
+    }
+
+    private boolean awaitsRestart() {
+        try {
+            return Files.readString(node.root.resolve("boot")).contains(" 100");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "backup", "restart"})
+    void aVmThatShutsDownTooLateIsStartedAgain(String meanwhile) throws Exception {
+        missTheShutdown();
+        if (meanwhile.equals("backup")) {
+            assertThat(node.await(submit())).isEqualTo("OK");
+        } else if (meanwhile.equals("restart")) {
+            node.manager.close();
+            node.restart();
+            node.manager.recover();
+        }
+        node.runtime.guests.clear();
+        await(() -> !awaitsRestart());
+        assertThat(node.runtime.guests).containsKey(100L);
+        assertThat(node.runtime.calls).containsOnlyOnce("shutdown 100 600", "start 100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"operator", "HA", "migration"})
+    void aLateVmStaysStoppedIfThatHasBeenDecided(String decision) throws Exception {
+        missTheShutdown();
+        switch (decision) {
+            case "operator" -> node.power(100, "stop");
+            case "HA" -> node.tree.texts().put("ha/resources.cfg", "vm: 100\n\tstate stopped\n");
+            default -> node.tree.move(GuestType.QEMU.path("n1", 100), GuestType.QEMU.path("n2", 100));
+        }
+        node.runtime.guests.clear();
+        await(() -> !awaitsRestart());
+        assertThat(node.runtime.calls).doesNotContain("start 100");
+    }
+
     @Test
     void aContainerRunsAgainBeforeItsArchiveIsWritten() throws Exception {
         start(GuestType.LXC);
@@ -226,6 +287,36 @@ class RunningBackupTest {
         assertThat(node.await(task)).contains("cancelled by a stop request");
         Crashes.awaitCleanup(node);
         assertThat(node.runtime.guests).isEmpty();
+        assertThat(files(node)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTargetThatHangsDoesNotKeepAGuestDown(boolean running) throws Exception {
+        var large = new byte[4 << 20];
+        Arrays.fill(large, (byte) 7);
+        node.volumes.write(DISK, large);
+        start(GuestType.LXC);
+        if (!running) {
+            node.runtime.guests.clear();
+        }
+        var mount = new Semaphore(0);
+        node.manager.targets = file -> new BackupTarget(
+                new FilterOutputStream(Files.newOutputStream(file)) {
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) {
+                        mount.acquireUninterruptibly();
+                    }
+                },
+                Duration.ofMillis(50));
+        try {
+            assertThat(node.await(submit("mode=stop"))).contains("the target has accepted nothing");
+            assertThat(node.runtime.guests.containsKey(100L)).isEqualTo(running);
+            assertThat(node.host.reservations().isHeld(CONTAINER)).isFalse();
+        } finally {
+            mount.release(100);
+        }
+        Crashes.awaitCleanup(node);
         assertThat(files(node)).isEmpty();
     }
 }

@@ -48,11 +48,13 @@ public record Progress(String schedule, long since, long served, long request, l
      * Queues a backup if a scheduled time has come, or if one was requested.
      *
      * @param requested the time of the job's last request, in milliseconds; 0 if there is none
+     * @param horizon earlier times and requests have been missed
      */
-    public Progress advanced(Timetable times, long requested, long now) {
+    public Progress advanced(Timetable times, long requested, long horizon, long now) {
         var current = following(times, now).notAfter(now);
-        long from = times.repeatsMissed() ? current.served : Math.max(current.served, now - GRACE_SECONDS);
-        boolean isRequested = requested != request && Math.abs(now - requested / 1000) <= GRACE_SECONDS;
+        long from = times.repeatsMissed() ? current.served : Math.max(current.served, horizon);
+        boolean isRequested =
+                requested != request && requested / 1000 >= horizon && requested / 1000 <= now + GRACE_SECONDS;
         if (!isRequested && (current.isQueued() || times.after(from) > now)) {
             return current;
         }
@@ -79,7 +81,12 @@ public record Progress(String schedule, long since, long served, long request, l
 
     /** Counts a start of the queued backup. */
     public Progress started() {
-        return new Progress(schedule, since, served, request, queued, starts + 1, result);
+        return withStarts(starts + 1);
+    }
+
+    /** Replaces the number of starts, to take back one that does not count. */
+    public Progress withStarts(int count) {
+        return new Progress(schedule, since, served, request, queued, count, result);
     }
 
     /** Ends the queued backup. The scheduled times that have passed meanwhile are skipped. */

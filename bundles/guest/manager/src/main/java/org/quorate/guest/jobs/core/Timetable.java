@@ -34,6 +34,11 @@ public final class Timetable {
         return new Timetable("", false, _ -> NEVER);
     }
 
+    /** Returns whether the job has a schedule, but no time after {@code now}. */
+    public boolean hasEnded(long now) {
+        return !schedule.isEmpty() && after(now) == NEVER;
+    }
+
     String schedule() {
         return schedule;
     }

@@ -1,0 +1,122 @@
+package org.quorate.guest.service;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.quorate.guest.archive.ReserveStreams;
+import org.quorate.support.DurableFiles;
+
+/**
+ * Writes an archive on a thread of its own, because a write to a dead mount cannot be interrupted. The backup's thread can thus give up, and release
+ * and restart its guest. After that, every write fails. Not thread safe.
+ */
+final class BackupTarget extends OutputStream {
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(15);
+
+    /** Creates the file of an archive. */
+    @FunctionalInterface
+    interface Opener {
+        BackupTarget open(Path file) throws IOException;
+    }
+
+    private final OutputStream out;
+    private final Duration idleLimit;
+
+    /** A virtual thread would block its carrier. */
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("quorate-backup-writer").factory());
+
+    private boolean abandoned;
+
+    /** Takes over a stream that has no buffer. */
+    BackupTarget(OutputStream out, Duration idleLimit) {
+        this.out = out;
+        this.idleLimit = idleLimit;
+    }
+
+    /** Creates a private file that keeps the reserve of its file system. */
+    static BackupTarget create(Path file) throws IOException {
+        var out = Channels.newOutputStream(Files.newByteChannel(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(DurableFiles.PRIVATE))));
+        try {
+            return new BackupTarget(ReserveStreams.into(Objects.requireNonNull(file.getParent()), out), IDLE_LIMIT);
+        } catch (IOException e) {
+            out.close();
+            throw e;
+        }
+    }
+
+    /** Reports that the target hangs, so that any other access to it would block too. */
+    static final class StalledException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        StalledException(Duration idle) {
+            super("the target has accepted nothing for " + idle.toMinutes() + " minutes; check its mount");
+        }
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] data, int offset, int length) throws IOException {
+        if (abandoned || writer.isShutdown()) {
+            throw new IOException("the archive is closed");
+        }
+        await(
+                writer.submit(() -> {
+                    out.write(data, offset, length);
+                    return true;
+                }),
+                idleLimit.toNanos());
+    }
+
+    /** Has no limit, because NFS now sends all cached data. Does not wait for an abandoned write. */
+    @Override
+    public void close() throws IOException {
+        if (writer.isShutdown()) {
+            return;
+        }
+        var closing = writer.submit(() -> {
+            out.close();
+            return true;
+        });
+        writer.shutdown();
+        if (!abandoned) {
+            await(closing, Long.MAX_VALUE);
+        }
+    }
+
+    private void await(Future<?> step, long nanos) throws IOException {
+        try {
+            step.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+        } catch (TimeoutException _) {
+            abandoned = true;
+            throw new StalledException(idleLimit);
+        } catch (InterruptedException _) {
+            abandoned = true;
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+}
