@@ -123,6 +123,33 @@ class DiskOperationsTest {
     }
 
     @Test
+    void aMigrationLeavesTheReserveFree() throws Exception {
+        var small = Files.createDirectories(cluster.home(2).resolve("disks/tight"));
+        Command.of("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", small.toString())
+                .output();
+        try {
+            run(1, "pvesm:add dir tight --path /tight --content images");
+            run(1, "qm:create 836 --memory 32 --kvm 0 --scsi0 tight:0.0625");
+            var disk = cluster.home(1).resolve("disks/tight/images/836/vm-836-disk-0.raw");
+            Files.writeString(disk, "data".repeat(63 << 18), StandardOpenOption.WRITE);
+            assertThat(refused(1, "qm:migrate 836 n2")).contains("storage 'tight' is almost full");
+            assertThat(disk).exists();
+            Await.until("the copy is deleted", () -> !run(2, "pvesm:list tight").contains("tight:"));
+        } finally {
+            Command.of("umount", "--lazy", small.toString()).output();
+        }
+    }
+
+    @Test
+    void aReadOnlyDiskIsCopiedWhileAnotherGuestRunsOnIt() throws Exception {
+        run(1, "qm:create 837 --memory 32 --kvm 0 --scsi0 sa:0.001,ro=1");
+        run(2, "qm:create 839 --memory 32 --kvm 0 --scsi0 sa:837/vm-837-disk-0.raw,ro=1");
+        run(2, "qm:start 839");
+        assertThat(run(1, "guest:backup 837 --storage sa")).contains("created");
+        run(2, "qm:stop 839");
+    }
+
+    @Test
     void aCephImageIsNotOpenedTwiceAndRecoversAfterAFence() throws Exception {
         Requires.programs("ceph-mon", "ceph-mgr", "ceph-osd");
         var ceph = new ProcessBuilder("../bundles/storage/volumes/src/test/resources/ceph-cluster", directory + "/ceph")

@@ -40,9 +40,10 @@ public interface Storages {
     /**
      * Deletes the claims of a node that is offline, on the operator's word that it is off. Needs quorum.
      *
+     * @param force whether to accept an online node, which publishes the claims that it still holds again
      * @return the number of claims
      */
-    default int releaseClaims(String node) throws StorageException, InterruptedException {
+    default int releaseClaims(String node, boolean force) throws StorageException, InterruptedException {
         throw new StorageException("cannot release claims; update the bundle org.quorate.storage");
     }
 }

@@ -71,7 +71,7 @@ final class Destruction {
         try (var reserved = host.reserve(guest, "destroy", GuestHost.BUSY_TIMEOUT)) {
             var file = check();
             var volumes = ownedVolumes(file, log);
-            new GuestClaims(host, guest).delete(volumes);
+            new GuestClaims(host, guest).delete(volumes, log);
             for (var volume : volumes) {
                 var user = Disks.user(host, guest, volume, List.of());
                 if (user.isPresent()) {

@@ -49,9 +49,14 @@ record GuestClaims(GuestHost host, GuestId guest) {
 
     private List<String> written(Map<String, String> settings) throws GuestException {
         return Disks.attached(guest, settings).stream()
-                .filter(disk -> Disks.hasData(disk) || (disk.isCloudInit() && Disks.isOwned(guest, disk)))
+                .filter(disk -> !isReadOnly(disk) || (disk.isCloudInit() && Disks.isOwned(guest, disk)))
                 .map(GuestDisk::volume)
                 .toList();
+    }
+
+    /** Like a CD-ROM, a read-only disk can be copied while guests run on it, and only the configuration protects it from deletion. */
+    private static boolean isReadOnly(GuestDisk disk) {
+        return !Disks.hasData(disk) || disk.flag("ro", false);
     }
 
     /** Claims a disk that only the guest's own process on this node may write to. */
@@ -63,9 +68,13 @@ record GuestClaims(GuestHost host, GuestId guest) {
                 if (!host.volumes().markedRunning().contains(guest.id())) {
                     markRunning();
                 }
-                host.volumes().markRunning(guest.id(), List.of(disk.volume()));
+                host.volumes().markRunning(guest.id(), isReadOnly(disk) ? List.of() : List.of(disk.volume()));
             }
-            host.claim(guest).add(List.of(disk.volume()), Use.READ, _ -> {});
+            host.claim(guest)
+                    .add(
+                            List.of(disk.volume()),
+                            Use.READ,
+                            line -> LOG.log(System.Logger.Level.WARNING, guest + ": " + line));
         } catch (StorageException e) {
             throw guest.error(Kind.CONFLICT, disk.key() + ": " + e.getMessage());
         }
@@ -85,10 +94,10 @@ record GuestClaims(GuestHost host, GuestId guest) {
     }
 
     /** Claims volumes before the first of them is deleted, so that another user of the last one cannot leave the guest half destroyed. */
-    void delete(Collection<String> volumes) throws GuestException, InterruptedException {
+    void delete(Collection<String> volumes, Consumer<String> log) throws GuestException, InterruptedException {
         try {
             if (!volumes.isEmpty()) {
-                host.claim(guest).add(volumes, Use.DELETE, _ -> {});
+                host.claim(guest).add(volumes, Use.DELETE, log);
             }
         } catch (StorageException e) {
             throw guest.error(Kind.CONFLICT, e.getMessage() + "; nothing was deleted");
@@ -116,12 +125,11 @@ record GuestClaims(GuestHost host, GuestId guest) {
 
     /** The record survives an edit of the configuration, but also lists the sources of the guest's imports. */
     private void markRunning() throws GuestException {
-        var named = host.files().find(guest.id()).map(file -> Disks.live(file.config())).orElse(List.of()).stream()
-                .map(GuestDisk::volume)
-                .toList();
+        var writable = host.files().find(guest.id()).map(file -> Disks.live(file.config())).orElse(List.of()).stream()
+                .collect(Collectors.toMap(GuestDisk::volume, disk -> !disk.flag("ro", false), Boolean::logicalOr));
         var volumes = host.active().read(guest).stream()
                 .filter(volume ->
-                        named.contains(volume) || Disks.isOwned(guest, new GuestDisk("unused0", volume, Map.of())))
+                        writable.getOrDefault(volume, Disks.isOwned(guest, new GuestDisk("unused0", volume, Map.of()))))
                 .toList();
         try {
             host.volumes().markRunning(guest.id(), volumes);

@@ -203,7 +203,14 @@ final class ReservedGuest implements GuestHandle {
         log.accept("applying the pending changes");
         var edit = new ConfigEdit(host, file);
         edit.applyPending(log);
-        return edit.commit(log);
+        var written = edit.write(log);
+        try {
+            return edit.deleteDiscarded(written, log);
+        } catch (GuestException e) {
+            log.accept("WARN: "
+                    + e.getMessage()); // The changes are applied, and an unused volume does not prevent a start.
+            return host.files().committed(guest);
+        }
     }
 
     /** Makes complete replicas the disks of a stopped guest, and refuses incomplete ones. */

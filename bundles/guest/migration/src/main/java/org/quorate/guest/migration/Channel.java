@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.quorate.peer.PeerConnection;
+import org.quorate.storage.SpaceGuard;
+import org.quorate.storage.StorageException;
 import org.quorate.threads.Supervised;
 
 /**
@@ -33,6 +36,7 @@ final class Channel implements AutoCloseable {
     private final PeerConnection connection;
     private final DataInputStream input;
     private final ReentrantLock sending = new ReentrantLock();
+    private volatile List<SpaceGuard> guards = List.of();
     private final CountDownLatch closed = new CountDownLatch(1);
     private OptionalLong deadlineNanos = OptionalLong.empty();
 
@@ -108,6 +112,7 @@ final class Channel implements AutoCloseable {
     }
 
     byte[] receiveFrame() throws IOException {
+        requireSpace();
         try {
             int length = input.readInt();
             while (length == HEARTBEAT) {
@@ -207,6 +212,24 @@ final class Channel implements AutoCloseable {
             connection.close();
         } catch (IOException _) {
             // Nothing is left to release.
+        }
+    }
+
+    /** Makes {@link #receiveFrame} fail once a storage that the frames are written to has reached its reserve. */
+    void guard(List<SpaceGuard> storages) {
+        guards = storages;
+    }
+
+    private void requireSpace() throws IOException {
+        try {
+            for (var guard : guards) {
+                guard.check();
+            }
+        } catch (StorageException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
         }
     }
 }

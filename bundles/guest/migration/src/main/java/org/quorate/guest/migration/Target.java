@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.quorate.guest.migration.core.Answer;
 import org.quorate.guest.migration.core.Phase;
 import org.quorate.guest.migration.core.Rules;
 import org.quorate.spi.guest.LiveMigration;
+import org.quorate.storage.SpaceGuard;
 import org.quorate.storage.StorageException;
 import org.quorate.threads.Supervised;
 
@@ -111,6 +113,9 @@ final class Target {
                                     Set.copyOf(request.list("disk")),
                                     control::sendLog);
                 case "prepare" -> {
+                    for (var guard : spaceGuards()) {
+                        guard.check();
+                    }
                     prepare();
                     return true;
                 }
@@ -254,6 +259,7 @@ final class Target {
         }
         try {
             var volume = services.volumes().activate(id);
+            channel.guard(spaceGuards());
             channel.send(Message.of("copy"));
             if (volume.format().equals("subvol")) {
                 DirectoryCopy.receive(volume, channel);
@@ -277,11 +283,24 @@ final class Target {
         try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(process.socket(name)))) {
             channel.send(Message.of("stream"));
             try {
+                channel.guard(name.equals(LiveMigration.MEMORY) ? List.of() : spaceGuards());
                 Tunnel.relay(socket, channel);
-            } catch (IOException _) {
+            } catch (IOException | StorageException e) {
+                if (e.getCause() instanceof StorageException) {
+                    control.sendLog(Failures.describe(e));
+                }
+
                 channel.close(); // An error message would be taken for data.
             }
         }
+    }
+
+    private List<SpaceGuard> spaceGuards() throws StorageException {
+        var guards = new ArrayList<SpaceGuard>();
+        for (var id : copies.values()) {
+            guards.add(services.volumes().spaceGuard(id));
+        }
+        return guards;
     }
 
     /** Ends all transfers, so that nothing writes to a volume or uses the process while the settler works. */

@@ -95,6 +95,15 @@ public final class ClaimTable implements AutoCloseable {
         return List.copyOf(byOwner.getOrDefault(owner, Set.of()));
     }
 
+    /** Returns whether the guest of a claim runs on its volume on this node. */
+    public boolean isRunningOn(Claim claim) {
+        return near(claim).stream()
+                .map(Entry::claim)
+                .anyMatch(other -> other.access() == Access.RUN
+                        && other.guest() == claim.guest()
+                        && other.volume().equals(claim.volume()));
+    }
+
     /** Returns the matching entries. */
     public synchronized List<Entry> select(Predicate<Entry> test) {
         return byOwner.values().stream().flatMap(Set::stream).filter(test).toList();
@@ -188,12 +197,12 @@ public final class ClaimTable implements AutoCloseable {
         }
     }
 
-    /** An interrupted operation may have left a writer behind, so its claim stays until no process has the volume open. */
+    /** An interrupted operation may have left a writer behind, so its claim stays until at most its guest has the volume open. */
     private void sweep() {
         for (var entry : select(each -> each.holder().equals(INTERRUPTED))) {
             var claim = entry.claim();
             try {
-                if (claim.access().isExclusive()) {
+                if (claim.access().isExclusive() && !isRunningOn(claim)) {
                     processes.requireClosed(claim.volume());
                     LOG.log(
                             System.Logger.Level.WARNING,

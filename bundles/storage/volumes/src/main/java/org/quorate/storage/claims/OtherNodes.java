@@ -66,6 +66,25 @@ public record OtherNodes(ClaimFiles files, String self, Predicate<String> remove
         return Stream.of(GuestType.values()).anyMatch(type -> files.tree().has(type.path(claim.node(), claim.guest())));
     }
 
+    /**
+     * Deletes the claims that a recovered guest has left on offline nodes. They would bind again when such a node returns, and stay if it runs no
+     * guests then. A node that still has the process publishes them again.
+     */
+    public void takeOver(List<Claim> claims) throws InterruptedException {
+        try {
+            for (var claim : claims) {
+                for (var node : files.nodes()) {
+                    var kept = new ArrayList<>(files.read(node, claim.owner()));
+                    if (!node.equals(self) && kept.removeIf(old -> old.guest() == claim.guest() && !binds(old))) {
+                        files.write(node, claim.owner(), kept);
+                    }
+                }
+            }
+        } catch (TreeException _) {
+            // The guest may start regardless, and its next start tries again.
+        }
+    }
+
     /** Lists the published claims of all nodes, including this one. */
     public List<ClaimedVolume> list() throws TreeException {
         var claims = new ArrayList<ClaimedVolume>();
@@ -85,16 +104,16 @@ public record OtherNodes(ClaimFiles files, String self, Predicate<String> remove
         return claims;
     }
 
-    /** Deletes the claims of a node that is offline or removed, and returns their number. */
-    public int release(String node) throws StorageException, TreeException, InterruptedException {
+    /** Deletes the claims of a node, which without {@code force} must be offline or removed, and returns their number. */
+    public int release(String node, boolean force) throws StorageException, TreeException, InterruptedException {
         ClusterTree.await(files.tree().sync());
         if (!files.nodes().contains(node)) {
             throw new StorageException("node '" + node + "' has no claims; see 'pvesm claims'");
         }
-        if (absence(node).isEmpty() && !removed.test(node)) {
+        if (!force && absence(node).isEmpty() && !removed.test(node)) {
             throw new StorageException(
                     "node " + node
-                            + " is online, and releases its own claims; stop the guest or the task there, and check that its features storage and guests run");
+                            + " is online, and releases its own claims; stop the guest or the task there. If it runs no guests, use --force");
         }
         int count = 0;
         for (long owner : files.owners(node)) {

@@ -26,6 +26,7 @@ import org.quorate.support.RbdImage;
 /** Keeps the disks of VMs in a pool of an existing Ceph cluster. QEMU opens them with librbd, so nothing is mapped on the node. */
 public final class RbdDriver implements StorageDriver {
     private static final Program RBD = new Program("rbd", "ceph-common");
+    private static final Program RADOS = new Program("rados", "ceph-common");
     private static final Program CEPH = new Program("ceph", "ceph-common");
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(18);
 
@@ -205,14 +206,23 @@ public final class RbdDriver implements StorageDriver {
         }
     }
 
-    /** Returns the address of a client that has an image open for writing. */
+    /** Returns the address of a client that has an image open for writing. A mirror daemon also watches the image, but only reads it. */
     public Optional<String> writer(RbdImage image) throws StorageException, InterruptedException {
         var watchers = queryIfPresent(image, "status", image.spec())
                 .map(status -> status.asJsonObject().getJsonArray("watchers"))
                 .orElse(JsonValue.EMPTY_JSON_ARRAY);
+        var mirrors = watchers.isEmpty() ? "" : mirrorDaemons(image);
         return watchers.getValuesAs(JsonObject.class).stream()
                 .map(watcher -> watcher.getString("address"))
+                .filter(address -> !mirrors.contains("watcher=" + address + " "))
                 .findFirst();
+    }
+
+    /** Lists the clients that follow the pool's mirroring state. The object does not exist in a pool that is not mirrored. */
+    private String mirrorDaemons(RbdImage image) throws StorageException, InterruptedException {
+        var arguments = arguments(
+                image, "--pool", image.pool(), "--namespace", image.namespace(), "listwatchers", "rbd_mirroring");
+        return programs.attempt(RADOS, QUERY_TIMEOUT, arguments).output();
     }
 
     /** Returns whether two storages lead to one image. Equal names can also belong to different clusters. */

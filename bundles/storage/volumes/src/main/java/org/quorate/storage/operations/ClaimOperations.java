@@ -58,8 +58,11 @@ public final class ClaimOperations implements OperationProvider {
 
     @Operation("Release the volume claims of an offline node. Make sure first that its machine is off.")
     @Command("volume|pvesm release {name}")
-    public ProgramResult release(@Field("name of the node") String name) throws StorageException, InterruptedException {
-        int count = storages.releaseClaims(name);
+    public ProgramResult release(
+            @Field("name of the node") String name,
+            @Field("also if the node is online, but runs no guests") boolean force)
+            throws StorageException, InterruptedException {
+        int count = storages.releaseClaims(name, force);
         return ProgramResult.of(
                 ProgramResult.OK,
                 "Released " + count + (count == 1 ? " claim" : " claims") + " of node " + name + "\n",

@@ -71,16 +71,29 @@ final class Claims implements AutoCloseable {
     List<Entry> entries(Object holder, long guest, Access access, Collection<String> volumes, String operation)
             throws StorageException {
         var config = definitions.config();
+        var declared = declaredShared(guest);
         return volumes.stream()
                 .flatMap(volume -> VolumeId.parse(volume).stream())
                 .filter(id -> access != Access.RUN || !id.name().matches("(iso|import)/.*"))
                 .map(id -> new Entry(
                         holder,
                         new Claim(node(), guest, access, id.toString(), access == Access.RUN ? "run" : operation),
-                        config.find(id.storage())
-                                .filter(StorageDefinition::isShared)
-                                .isPresent()))
+                        declared.contains(id.toString())
+                                || config.find(id.storage())
+                                        .filter(StorageDefinition::isShared)
+                                        .isPresent()))
                 .toList();
+    }
+
+    private Set<String> declaredShared(long guest) throws StorageException {
+        try {
+            return GuestSetting.of(definitions.tree(), node(), guest).stream()
+                    .filter(GuestSetting::isShared)
+                    .flatMap(setting -> setting.names().stream())
+                    .collect(Collectors.toSet());
+        } catch (TreeException e) {
+            throw new StorageException("cannot read the configuration of guest " + guest + ": " + e.getMessage(), e);
+        }
     }
 
     void markRunning(long guest, Collection<String> volumes) throws StorageException {
@@ -96,15 +109,6 @@ final class Claims implements AutoCloseable {
         return table.select(entry -> entry.holder().equals(ClaimTable.RUNNING)).stream()
                 .map(entry -> entry.claim().guest())
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns whether the guest of a claim already runs on its volume on this node. */
-    boolean isRunningOn(Claim claim) {
-        return table.near(claim).stream()
-                .map(Entry::claim)
-                .anyMatch(other -> other.access() == Access.RUN
-                        && other.guest() == claim.guest()
-                        && other.volume().equals(claim.volume()));
     }
 
     /** Describes the first claim that excludes one of the entries. Warns of each that is ignored, although its node was not fenced. */
@@ -174,6 +178,9 @@ final class Claims implements AutoCloseable {
 
     private String describe(Claim claim, Claim other) {
         var remedy = other.access() == Access.RUN ? "stop the guest there first" : "wait for its task, or stop that";
+        if (!other.node().equals(node())) {
+            remedy += ". If that node has no such process, run 'pvesm release " + other.node() + " --force'";
+        }
         if (others.isUnfenced(other.node())) {
             remedy = "that node is offline; start it, or make sure that it is off and run 'pvesm release "
                     + other.node() + "'";

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.pve.formats.GuestType;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
@@ -35,18 +36,36 @@ record GuestSetting(String node, long guest, String key, String value) {
             for (var directory : List.of("nodes/" + node + "/qemu-server", "nodes/" + node + "/lxc")) {
                 for (var file : children(tree, directory)) {
                     if (file.matches("[0-9]{1,18}\\.conf")) {
-                        long guest = Long.parseLong(file.replace(".conf", ""));
-                        new String(tree.content(directory + "/" + file), UTF_8)
-                                .lines()
-                                .map(line -> LINE.matcher(line.strip()))
-                                .filter(line -> line.matches())
-                                .forEach(line ->
-                                        settings.add(new GuestSetting(node, guest, line.group(1), line.group(2))));
+                        settings.addAll(parse(
+                                node, Long.parseLong(file.replace(".conf", "")), tree.content(directory + "/" + file)));
                     }
                 }
             }
         }
         return settings;
+    }
+
+    /** Reads the settings of one guest; empty unless it belongs to the node. */
+    static List<GuestSetting> of(ClusterTree tree, String node, long guest) throws TreeException {
+        var settings = new ArrayList<GuestSetting>();
+        for (var type : GuestType.values()) {
+            settings.addAll(parse(node, guest, tree.contentOrEmpty(type.path(node, guest))));
+        }
+        return settings;
+    }
+
+    private static List<GuestSetting> parse(String node, long guest, byte[] content) {
+        return new String(content, UTF_8)
+                .lines()
+                .map(line -> LINE.matcher(line.strip()))
+                .filter(line -> line.matches())
+                .map(line -> new GuestSetting(node, guest, line.group(1), line.group(2)))
+                .toList();
+    }
+
+    /** Returns whether the drive states that all nodes see its volume, whatever its storage says. */
+    boolean isShared() {
+        return Stream.of(value.split(",")).anyMatch(option -> option.strip().matches("(?i)shared=(1|on|yes|true)"));
     }
 
     private static List<String> children(ClusterTree tree, String path) throws TreeException {

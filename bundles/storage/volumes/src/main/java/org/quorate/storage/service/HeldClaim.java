@@ -70,13 +70,16 @@ final class HeldClaim implements VolumeClaim {
                 claims.entries(access == Access.RUN ? ClaimTable.RUNNING : this, guest, access, volumes, operation);
         var foreign = wanted.stream()
                 .map(Entry::claim)
-                .filter(claim -> examine && !claims.isRunningOn(claim))
+                .filter(claim -> examine && !table.isRunningOn(claim))
                 .toList();
         var added = acquire(wanted, log);
         boolean complete = false;
         try {
             for (var claim : foreign) {
                 claims.requireNoWriter(claim, log);
+            }
+            if (access == Access.RUN) {
+                claims.others().takeOver(wanted.stream().map(Entry::claim).toList());
             }
             complete = true;
         } finally {

@@ -283,9 +283,9 @@ public final class NodeStorage implements Volumes, Storages {
     }
 
     @Override
-    public int releaseClaims(String node) throws StorageException, InterruptedException {
+    public int releaseClaims(String node, boolean force) throws StorageException, InterruptedException {
         try {
-            return claims.others().release(node);
+            return claims.others().release(node, force);
         } catch (TreeException e) {
             throw new StorageException("cannot release the claims of node " + node + ": " + e.getMessage(), e);
         }

@@ -155,7 +155,9 @@ final class VolumeGuard {
             throws StorageException, InterruptedException {
         for (var setting : settings) {
             for (var name : setting.names()) {
-                if (counts.test(setting, name) && leadsHere(name, setting.node(), isOwner(setting))) {
+                if (counts.test(setting, name)
+                        && leadsHere(
+                                name, setting.isShared() ? definitions.node() : setting.node(), isOwner(setting))) {
                     return Optional.of(setting.label());
                 }
             }

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Volume;
+import org.quorate.storage.VolumeClaim;
 
 /** Uses a real Ceph cluster. {@code GuestMigrationTest} runs a VM on one. */
 @Tag("system")
@@ -147,6 +148,26 @@ class RbdStorageTest {
         node.freeUnused(bad.id());
         assertThat(rbd("ls vms")).isEmpty();
         node.free(allocate(node, "ceph", "vm-100-disk-1", "").id());
+    }
+
+    @Test
+    void aMirrorDaemonIsNoWriter() throws Exception {
+        var disk = allocate(node, "ceph", "vm-100-disk-0", "");
+        rbd("mirror pool enable vms image");
+        var header = rbd("info vms/vm-100-disk-0").replaceFirst("(?s).*\\sid: (\\w+).*", "rbd_header.$1");
+        var daemon = new ProcessBuilder(
+                        "python3", "src/test/resources/ceph-watcher.py", home + "/ceph.conf", header, "rbd_mirroring")
+                .start();
+        try (var _ = daemon.getOutputStream();
+                var claim = node.claim(100, "start")) {
+            assertThat(daemon.getInputStream().read()).as("it watches").isPositive();
+            assertThat(rbd("status vms/vm-100-disk-0")).contains("watcher=");
+            claim.add(List.of(disk.id()), VolumeClaim.Use.RUN, _ -> {});
+        } finally {
+            daemon.waitFor();
+            rbd("mirror pool disable vms");
+        }
+        node.free(disk.id());
     }
 
     @Test

@@ -254,7 +254,7 @@ class VolumeClaimsTest {
         moveGuest();
         assertThatThrownBy(() -> claim(n2, 100, Use.RUN)).hasMessageContaining("stop the guest there first");
         assertThat(n2.markedRunning()).isEmpty();
-        assertThatThrownBy(() -> n2.releaseClaims("n1")).hasMessageContaining("node n1 is online");
+        assertThatThrownBy(() -> n2.releaseClaims("n1", false)).hasMessageContaining("node n1 is online");
     }
 
     @Test
@@ -278,6 +278,51 @@ class VolumeClaimsTest {
     }
 
     @Test
+    void aNodeThatReturnsWithoutItsServicesDoesNotBlockARecoveredGuest() throws Exception {
+        claim(n1, 100, Use.RUN).close();
+        takeOffline(true);
+        moveGuest();
+        claim(n2, 100, Use.RUN).close();
+        site.absent = List.of();
+        n2.markStopped(100);
+        claim(n2, 100, Use.RUN).close();
+        assertThat(n2.claims()).extracting(ClaimedVolume::node).containsExactly("n2");
+    }
+
+    @Test
+    void theClaimsOfAnOnlineNodeCanBeReleasedByForce() throws Exception {
+        claim(n1, 100, Use.RUN).close();
+        n1.close();
+        assertThatThrownBy(() -> n2.freeUnused(disk.id())).hasMessageContaining("'pvesm release n1 --force'");
+        assertThat(n2.releaseClaims("n1", true)).isOne();
+        n2.freeUnused(disk.id());
+    }
+
+    @Test
+    void aRunningGuestIsNotTakenForTheWriterOfAnInterruptedResize() throws Exception {
+        claim(n1, 100, Use.RUN).close();
+        n1.close();
+        site.files.merge(
+                "priv/plugin-state/volume-claims/n1/100", "change 100 resize " + disk.id() + "\n", String::concat);
+        try (var _ = FileChannel.open(disk.path(), StandardOpenOption.WRITE)) {
+            n1 = site.node("n1");
+            awaitClaims(1);
+        }
+        assertThat(n2.claims()).extracting(ClaimedVolume::access).containsExactly("run");
+    }
+
+    @Test
+    void aDriveCanDeclareItsVolumeShared() throws Exception {
+        site.configure("dir: all\n\tpath @/all\n\tcontent images\n");
+        var volume = allocate(n2, "all", "", "");
+        site.files.put(CONFIG, "scsi0: " + volume.id() + ",shared=1\n");
+        assertThatThrownBy(() -> n2.freeUnused(volume.id())).hasMessageContaining("used by guest 100 (scsi0)");
+        n1.claim(100, "start").add(List.of(volume.id()), Use.RUN, log::add);
+        site.files.put(CONFIG, "memory: 32\n");
+        assertThatThrownBy(() -> n2.freeUnused(volume.id())).hasMessageContaining("runs on node n1");
+    }
+
+    @Test
     void theClaimsOfARemovedNodeDoNotBind() throws Exception {
         claim(n1, 100, Use.RUN).close();
         n2.nodes = Site.fake(NodeDirectory.class, (_, _) -> Optional.empty());
@@ -289,7 +334,7 @@ class VolumeClaimsTest {
     void aNodeThatWasReleasedByMistakePublishesItsClaimsAgain() throws Exception {
         claim(n1, 100, Use.RUN).close();
         site.absent = List.of(new AbsentNode(1, "n1", false, false, false));
-        assertThat(n2.releaseClaims("n1")).isOne();
+        assertThat(n2.releaseClaims("n1", false)).isOne();
         site.absent = List.of();
         awaitClaims(1);
         assertThatThrownBy(() -> n2.freeUnused(disk.id())).hasMessageContaining("runs on node n1");
