@@ -35,6 +35,7 @@ import org.quorate.node.NodeHome;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.guest.Replicas;
+import org.quorate.storage.SpaceGuard;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
@@ -342,6 +343,9 @@ final class FakeNode {
             switch (method) {
                 case "find" -> {
                     return find(volume);
+                }
+                case "spaceGuard" -> {
+                    return (SpaceGuard) () -> {};
                 }
                 case "activate" -> {
                     return find(volume).orElseThrow();
