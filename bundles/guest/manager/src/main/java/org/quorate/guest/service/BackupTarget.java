@@ -10,15 +10,16 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.guest.archive.ReserveStreams;
 import org.quorate.support.DurableFiles;
+import org.quorate.threads.Supervised;
 
 /**
  * Writes an archive on a thread of its own, because a write to a dead mount cannot be interrupted. The backup's thread can thus give up, and release
@@ -37,7 +38,7 @@ final class BackupTarget extends OutputStream {
     private final Duration idleLimit;
 
     /** A virtual thread would block its carrier. */
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(
+    private final ExecutorService writer = Supervised.executor(
             Thread.ofPlatform().daemon().name("quorate-backup-writer").factory());
 
     private boolean abandoned;
@@ -81,12 +82,7 @@ final class BackupTarget extends OutputStream {
         if (abandoned || writer.isShutdown()) {
             throw new IOException("the archive is closed");
         }
-        await(
-                writer.submit(() -> {
-                    out.write(data, offset, length);
-                    return true;
-                }),
-                idleLimit.toNanos());
+        await(submit(() -> out.write(data, offset, length)), idleLimit.toNanos());
     }
 
     /** Has no limit, because NFS now sends all cached data. Does not wait for an abandoned write. */
@@ -95,21 +91,38 @@ final class BackupTarget extends OutputStream {
         if (writer.isShutdown()) {
             return;
         }
-        var closing = writer.submit(() -> {
-            out.close();
-            return true;
-        });
+        var closing = submit(out::close);
         writer.shutdown();
         if (!abandoned) {
             await(closing, Long.MAX_VALUE);
         }
     }
 
-    private void await(Future<?> step, long nanos) throws IOException {
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** Returns an I/O error as the result, because the executor would log it as a defect, and the backup reports it. */
+    private Future<Optional<IOException>> submit(Step step) {
+        return writer.submit(() -> {
+            try {
+                step.run();
+                return Optional.empty();
+            } catch (IOException e) {
+                return Optional.of(e);
+            }
+        });
+    }
+
+    private void await(Future<Optional<IOException>> step, long nanos) throws IOException {
         try {
-            step.get(nanos, TimeUnit.NANOSECONDS);
+            var failure = step.get(nanos, TimeUnit.NANOSECONDS);
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+            throw new IOException(e.getCause());
         } catch (TimeoutException _) {
             abandoned = true;
             throw new StalledException(idleLimit);
