@@ -46,7 +46,7 @@ public final class OpenDisks {
 
     /** Throws unless the process has the volume of a key open under that key. Commands address a drive by its key, whatever file it has. */
     static void require(Qmp qmp, long pid, GuestSpec guest, String key) throws IOException, InterruptedException {
-        var volume = Objects.requireNonNull(guest.volumes().get(key));
+        var volume = Objects.requireNonNull(guest.volumes().get(key), () -> "the GuestSpec lacks the volume of " + key);
         var open = of(qmp, pid).get(key);
         if (open == null || !isSameFile(open, volume.path())) {
             throw new IOException("the configuration names " + volume.id() + ", but the running VM has "

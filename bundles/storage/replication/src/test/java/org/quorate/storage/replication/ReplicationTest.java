@@ -125,8 +125,8 @@ class ReplicationTest {
 
         a.start();
         assertThat(a.replicate()).isEqualTo(MIB);
-        new QemuRuntime(a.machines)
-                .resize(new GuestSpec(VM, Map.of(), List.of(), Map.of()), "scsi0", 16 * MIB, _ -> {});
+        var guest = new GuestSpec(VM, Map.of(), List.of(), Map.of("scsi0", a.volume(id)));
+        new QemuRuntime(a.machines).resize(guest, "scsi0", 16 * MIB, _ -> {});
         a.write("scsi0", 3, 15 * MIB, MIB);
         assertThat(a.replicate()).isEqualTo(MIB);
         assertThat(Files.mismatch(a.path(id), b.path(id))).isEqualTo(-1);
