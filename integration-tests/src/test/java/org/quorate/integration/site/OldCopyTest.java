@@ -35,7 +35,11 @@ class OldCopyTest extends OnTwoNodeSite implements SlowDiskCases {
         n1.cutPower();
         awaitWritableAlone(n2);
         takeOver(n2, n1, 200);
-        assertThat(n2.run("qm start 200")).doesNotContain("WARN");
+        // n2 has the newest files. The only warning is that nothing has fenced n1, which ran the guest.
+        assertThat(n2.run("qm start 200").lines().filter(line -> line.contains("WARN")))
+                .singleElement()
+                .asString()
+                .startsWith("WARN: node n1 used shared:200/vm-200-disk-0.raw when it went offline.");
         n2.cutPower();
 
         n1.boot();
