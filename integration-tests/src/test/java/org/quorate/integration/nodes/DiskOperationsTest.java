@@ -88,6 +88,24 @@ class DiskOperationsTest {
         assertThat(disk("sb", 832, 0)).doesNotExist();
     }
 
+    @Test
+    void anArchiveCannotBeFreedWhileItIsRestored() throws Exception {
+        run(1, "qm:create 840 --memory 32 --kvm 0 --scsi0 sa:0.001,format=qcow2");
+        var archive = run(1, "guest:backup 840 --storage sa").replaceFirst("(?s).*(sa:backup/\\S+\\.qva).*", "$1");
+        gates.close(841, "before-nbd");
+        var restore = new FutureTask<>(() -> cluster.shell(1, "qm:restore " + archive + " 841"));
+        Thread.startVirtualThread(restore);
+        Await.until("the restore has begun", () -> gates.isReached(841));
+        var free = cluster.shell(2, "pvesm:free " + archive);
+        var claims = run(2, "pvesm:claims");
+        gates.open(841);
+        assertThat(restore.get().exitCode()).as(restore.get().output()).isZero();
+        // Here n2 also sees the open file. On separate machines, only the claim would show its reader.
+        assertThat(free.output()).contains("is in use by");
+        assertThat(claims).containsPattern(archive + " +n1 +841 +read");
+        run(2, "pvesm:free " + archive);
+    }
+
     /** Returns once the data is copied. */
     private static FutureTask<Program.Result> beginMove(int guest, String step) throws Exception {
         run(1, "qm:create " + guest + " --memory 32 --kvm 0 --scsi0 sa:0.001");

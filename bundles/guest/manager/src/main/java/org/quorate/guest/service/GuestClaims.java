@@ -80,6 +80,15 @@ record GuestClaims(GuestHost host, GuestId guest) {
         }
     }
 
+    /** Keeps other nodes from deleting or pruning the archive of a restore. A path of the host has no claims. */
+    void readArchive(String archive, Consumer<String> log) throws GuestException, InterruptedException {
+        try {
+            host.claim(guest).add(List.of(archive), Use.READ, log);
+        } catch (StorageException e) {
+            throw guest.error(Kind.CONFLICT, e);
+        }
+    }
+
     /** Claims an existing volume that a setting is about to name. It may have been deleted since the request was checked. */
     void attach(GuestDisk disk) throws GuestException, InterruptedException {
         if (!Disks.hasData(disk) || disk.isCloudInit()) {

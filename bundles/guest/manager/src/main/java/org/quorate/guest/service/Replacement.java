@@ -1,6 +1,7 @@
 package org.quorate.guest.service;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
@@ -109,6 +110,28 @@ final class Replacement implements Restoration.Target {
         }
         if (host.activity(guest).isPresent()) {
             throw new GuestException(Kind.CONFLICT, guest + " is running; run " + guest.command("shutdown") + " first");
+        }
+    }
+
+    /** A value that the caller could not delete with {@code set} cannot be removed by a restore either. */
+    @Override
+    public void authorizeOverwrite(Blueprint blueprint) throws GuestException, InterruptedException {
+        var file = host.files().committed(guest);
+        var restored = blueprint.settings();
+        for (var settings : List.of(file.settings(), file.config().next().asText())) {
+            for (var setting : settings.entrySet()) {
+                var key = setting.getKey();
+                var value = restored.getOrDefault(key, "");
+                if (!key.equals("meta") && !value.equals(setting.getValue())) {
+                    privileges.requireChange(key, List.of(setting.getValue(), value), file.isSet("unprivileged"));
+                }
+            }
+        }
+        if (!file.config().current().lxc().isEmpty()) {
+            privileges.requireRoot("overwrite a container with raw LXC keys");
+        }
+        if (!Arrays.equals(host.files().bytes(guest.firewallPath()), blueprint.firewall())) {
+            privileges.require("VM.Config.Network");
         }
     }
 

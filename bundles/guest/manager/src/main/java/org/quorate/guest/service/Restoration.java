@@ -32,6 +32,9 @@ final class Restoration {
         /** Refuses a guest that cannot receive it now. */
         void check() throws GuestException, InterruptedException;
 
+        /** Refuses a caller who may not remove what the restore would overwrite. */
+        default void authorizeOverwrite(Blueprint blueprint) throws GuestException, InterruptedException {}
+
         /** Starts the task, and returns its UPID. */
         String submit(GuestTasks tasks, NewGuest.Builder builder) throws GuestException, InterruptedException;
     }
@@ -122,6 +125,7 @@ final class Restoration {
             throw guest.error(Kind.INVALID, "cannot restore the archive " + name + ": " + e.getMessage());
         }
         authorize();
+        target.authorizeOverwrite(blueprint);
     }
 
     /** Returns whether the parameters of a creation ask for a restore. */
@@ -208,6 +212,7 @@ final class Restoration {
 
     private Blueprint extract(Consumer<String> log) throws GuestException, InterruptedException {
         notes.forEach(log);
+        new GuestClaims(host, guest).readArchive(name, log);
         try (var archive = new ArchiveReader(file)) {
             for (var disk : blueprint.disks()) {
                 if (disk.isCloudInit()) {

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.guest.GuestException;
 import org.quorate.pve.formats.GuestType;
@@ -138,6 +140,33 @@ class RestoreInPlaceTest {
                 .contains("name: saved", "unused0: " + FIRST)
                 .doesNotContain(SECOND, "lock");
         assertThat(node.taskLog).anyMatch(line -> line.contains("is busy"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "args: -S, only root@pam may change args",
+        "startup: order=1, Sys.Modify",
+        "memory: 64, VM.Config.Memory",
+        "description: only the firewall differs, VM.Config.Network"
+    })
+    void aRestoreRemovesOnlyWhatTheCallerMayChange(String setting, String refusal) throws Exception {
+        var grants = new ArrayList<>(List.of(
+                "VM.Backup /vms/100",
+                "VM.Config.Disk /vms/100",
+                "VM.Config.Options /vms/100",
+                "VM.Config.HWType /vms/100",
+                "Datastore.AllocateSpace /storage/local"));
+        var tenant = TestNode.user(grants.toArray(String[]::new));
+        node.vm(100, before.strip(), setting);
+        assertThatThrownBy(() -> node.create(tenant, "qemu", 100, "archive=" + archive, "force=1"))
+                .hasMessageContaining(refusal);
+        assertThat(node.config(100)).contains(setting);
+
+        node.vm(100, before.strip());
+        grants.add("VM.Config.Network /vms/100");
+        var allowed = TestNode.user(grants.toArray(String[]::new));
+        assertThat(node.create(allowed, "qemu", 100, "archive=" + archive, "force=1"))
+                .isEqualTo("OK");
     }
 
     @Test
