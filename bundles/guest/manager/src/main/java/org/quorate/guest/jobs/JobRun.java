@@ -61,7 +61,13 @@ record JobRun(
                     log.accept("guest " + guest.id() + " is migrating, and stays queued");
                     continue;
                 }
-                var error = attempt(current.get(), guest, progress, log);
+                Optional<String> error;
+                try {
+                    error = attempt(current.get(), guest, progress, log);
+                } catch (JobHost.CancelledException _) {
+                    log.accept("guest " + guest.id() + " stays queued, because another operation cancelled its backup");
+                    continue; // The attempt counts as an interruption, which limits the repetitions.
+                }
                 if (error.isPresent() && host.isMigrating(guest.id()) && coverage.isInPlace(guest)) {
                     store.update(
                             guest.id(),
@@ -95,7 +101,7 @@ record JobRun(
 
     /** Returns the error of a backup that has failed. */
     private Optional<String> attempt(Coverage.Job job, Coverage.Guest guest, Progress progress, Consumer<String> log)
-            throws TreeException, InterruptedException {
+            throws TreeException, JobHost.CancelledException, InterruptedException {
         if (progress.starts() >= Progress.MAX_STARTS) {
             return Optional.of("the backup of guest " + guest.id() + " was interrupted " + progress.starts()
                     + " times; check the node's log");

@@ -66,17 +66,21 @@ final class Backup {
     BackupResult save(GuestId guest, Consumer<String> log) throws InterruptedException {
         Cancellation.check();
         String reason;
+        boolean cancelled;
+        var backup = new GuestBackup(services, options, guest, log);
         try {
-            return policy.apply(new GuestBackup(services, options, guest, log).run(), log);
+            return policy.apply(backup.run(), log);
         } catch (GuestException e) {
             reason = String.valueOf(e.getMessage());
+            cancelled = backup.wasDisrupted();
         } catch (InterruptedException e) {
             // A stop request for one guest does not end the backups of the others.
             reason = guest + ": " + host.reservations().cancellation(e).getMessage();
+            cancelled = true;
         }
         log.accept("failed: " + reason);
         Cancellation.check(); // A stop can surface as an I/O error, which is no failure to notify.
-        return new BackupResult.Failed(guest, reason);
+        return new BackupResult.Failed(guest, reason, cancelled);
     }
 
     /** Logs a summary, and fails if any backup has failed. */

@@ -1,9 +1,9 @@
 package org.quorate.guest.service;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestActivity;
@@ -14,7 +14,12 @@ import org.quorate.spi.guest.DiskImages;
 
 /** Returns a guest to its state before a backup, and deletes the backup's temporary files. */
 record BackupCleanup(
-        GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot, LateShutdowns late)
+        GuestHost host,
+        Memberships memberships,
+        VolumeStreams streams,
+        BootRecord boot,
+        LateShutdowns late,
+        LeftoverFiles leftovers)
         implements Journal.Settlement {
     /** The key of the temporary files. */
     static final String FILES = "files";
@@ -24,8 +29,9 @@ record BackupCleanup(
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(60);
 
-    BackupCleanup(GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot) {
-        this(host, memberships, streams, boot, new LateShutdowns(host, memberships, boot));
+    BackupCleanup(
+            GuestHost host, Memberships memberships, VolumeStreams streams, BootRecord boot, LeftoverFiles leftovers) {
+        this(host, memberships, streams, boot, new LateShutdowns(host, memberships, boot), leftovers);
     }
 
     /** Comes to the files last, because their storage may hang. */
@@ -45,18 +51,14 @@ record BackupCleanup(
             throw guest.failure("cannot remove the snapshot of its backup", e);
         }
         for (var file : entry.list(FILES)) {
-            try {
-                Files.deleteIfExists(Path.of(file));
-            } catch (IOException e) {
-                log.accept("cannot delete " + file + ": " + e); // The next backup to that directory replaces it.
-            }
+            leftovers.delete(Path.of(file), log);
         }
     }
 
     /** Shuts a running guest down for a backup. A container that does not react in time is powered off, and a VM is left to {@link LateShutdowns}. */
     void stop(GuestId guest, ReservedGuest reserved, Duration timeout, Consumer<String> log)
             throws GuestException, InterruptedException {
-        reserved.requireStartable(host.files().committed(guest), false);
+        reserved.requireRestartable(host.files().committed(guest));
         var state = host.activity(guest).map(GuestActivity::state).orElse("running");
         if (!state.equals("running")) {
             throw guest.error(
@@ -105,7 +107,7 @@ record BackupCleanup(
                 // It has been asked to shut down, and would do so after this call.
                 shutDown(guest, reserved, SHUTDOWN_TIMEOUT, log);
             }
-            reserved.start(log);
+            reserved.startUnchanged(Map.of(), log);
             log.accept("started again");
         }
         if (state.isPresent()) {

@@ -109,7 +109,7 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
 
     @Override
     public void backUp(long guest, Map<String, String> parameters, Consumer<String> log)
-            throws GuestException, InterruptedException {
+            throws GuestException, CancelledException, InterruptedException {
         var request = new HashMap<>(parameters);
         request.put("vmid", Long.toString(guest));
         Backup backup;
@@ -120,6 +120,9 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
             throw e;
         }
         if (backup.save(backup.guests().getFirst(), log) instanceof BackupResult.Failed failed) {
+            if (failed.cancelled()) {
+                throw new CancelledException();
+            }
             throw new GuestException(Kind.FAILED, failed.reason());
         }
     }

@@ -122,6 +122,13 @@ final class BackupPolicy {
         Optional<String> error = Optional.empty();
         if (result instanceof BackupResult.Failed failed) {
             Cancellation.check(); // The operator's stop can surface as an I/O error.
+            if (!host.files()
+                    .tree()
+                    .has(failed.guest()
+                            .type()
+                            .path(host.files().node(), failed.guest().id()))) {
+                return result; // The jobs of a guest run on its own node, and have not failed.
+            }
             error = Optional.of(failed.reason());
         }
         try {

@@ -17,6 +17,7 @@ sealed interface BackupResult {
      * A backup that has left no archive, or none with the requested protection.
      *
      * @param reason names the guest
+     * @param cancelled whether another operation of the guest has ended the backup
      */
-    record Failed(GuestId guest, String reason) implements BackupResult {}
+    record Failed(GuestId guest, String reason, boolean cancelled) implements BackupResult {}
 }

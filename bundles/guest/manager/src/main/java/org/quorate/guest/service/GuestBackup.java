@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.archive.ArchiveWriter;
@@ -71,6 +72,7 @@ final class GuestBackup {
     private final BackupOptions options;
     private final GuestId guest;
     private final Consumer<String> log;
+    private boolean disrupted;
 
     GuestBackup(Services services, BackupOptions options, GuestId guest, Consumer<String> log) {
         cleanup = services.cleanup();
@@ -104,7 +106,7 @@ final class GuestBackup {
         try (var entry = journal.begin(guest, QUEUE_TIMEOUT, log)) {
             var stem = "vzdump-" + guest.type().id() + "-" + guest.id() + "-";
             var draft = options.directory().resolve(stem + host.files().node() + ".tmp");
-            entry.append(BackupCleanup.FILES, draft.toString());
+            noteTemporary(draft, entry);
             write(draft, entry);
             Cancellation.check();
             var name = Stream.iterate(LocalDateTime.now(ZoneId.systemDefault()), time -> time.plusSeconds(1))
@@ -123,6 +125,11 @@ final class GuestBackup {
         } catch (IOException e) {
             throw failure(e);
         }
+    }
+
+    private void noteTemporary(Path file, Journal.Entry entry) throws GuestException, IOException {
+        cleanup.leftovers().requireUnused(file);
+        entry.append(BackupCleanup.FILES, file.toString());
     }
 
     /** Opens the file first, so that no guest is stopped for a target that does not work. */
@@ -229,7 +236,7 @@ final class GuestBackup {
             if (options.stop()) {
                 // The new process has not executed anything, so its disks are those of the stopped VM.
                 whileDown(reserved, () -> {
-                    reserved.start(false, Map.of("freeze", "1"), log);
+                    reserved.startUnchanged(Map.of("freeze", "1"), log);
                     try {
                         capture.run();
                     } finally {
@@ -239,10 +246,27 @@ final class GuestBackup {
             } else {
                 capture.run();
             }
+            var process = processId();
             release(reserved);
             var source = new BackupSources.Live(host, guest, Objects.requireNonNull(snapshot.get()));
-            Objects.requireNonNull(content.get()).write(source, archive, options.bytesPerSecond(), log);
+            try {
+                Objects.requireNonNull(content.get()).write(source, archive, options.bytesPerSecond(), log);
+            } catch (GuestException | IOException e) {
+                // The snapshot can end before the process, whose stop then still holds the reservation.
+                disrupted = !Thread.currentThread().isInterrupted()
+                        && (host.reservations().isHeld(guest) || !processId().equals(process));
+                throw e;
+            }
         }
+    }
+
+    private Optional<Long> processId() throws GuestException, InterruptedException {
+        return host.activity(guest).map(GuestActivity::pid);
+    }
+
+    /** Returns whether the backup has failed while its VM was being stopped or changed, so that a repetition can succeed. */
+    boolean wasDisrupted() {
+        return disrupted;
     }
 
     private static void close(@Nullable DiskSnapshot snapshot) throws IOException {
@@ -285,7 +309,7 @@ final class GuestBackup {
             throws GuestException, InterruptedException {
         try {
             var file = scratch(volume).resolve(".vzdump-" + guest.id() + "-" + disk.key() + ".tmp");
-            entry.append(BackupCleanup.FILES, file.toString());
+            noteTemporary(file, entry);
             log.accept(disk.key() + ": copying " + volume.id() + " to " + file.getParent());
             staged.add(disk, volume, file, streams, log);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package org.quorate.guest.service;
 
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,7 @@ public final class GuestManager implements Guests, HealthCheck {
 
     volatile Supplier<Optional<DiskImages>> images = Optional::empty;
     volatile BackupTarget.Opener targets = BackupTarget::create;
+    volatile LeftoverFiles.Deleter deleter = Files::deleteIfExists;
     private final VolumeStreams streams = new VolumeStreams(() -> images.get());
     private final GuestHost host;
     private final GuestTasks tasks;
@@ -85,7 +87,8 @@ public final class GuestManager implements Guests, HealthCheck {
         power = new PowerRequests(host, memberships, this.tasks, boot);
         bulk = new BulkRequests(host, memberships, this.tasks, boot, pause);
         backups = new GuestBackup.Services(
-                new BackupCleanup(host, memberships, streams, boot), file -> targets.open(file));
+                new BackupCleanup(host, memberships, streams, boot, new LeftoverFiles(file -> deleter.delete(file))),
+                file -> targets.open(file));
         restores = new Journal(host, "restore", new Replacement.Cleanup(host));
     }
 

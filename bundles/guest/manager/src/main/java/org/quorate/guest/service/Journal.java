@@ -164,7 +164,9 @@ final class Journal {
     }
 
     private void settleLater(GuestId guest) {
-        var thread = Thread.ofVirtual()
+        // A settlement uses storage, on which a virtual thread would block its carrier.
+        var thread = Thread.ofPlatform()
+                .daemon()
                 .name("quorate-" + operation + "-cleanup")
                 .unstarted(Supervised.logged(() -> {
                     try {

@@ -42,7 +42,8 @@ final class LateShutdowns {
 
     /** Begins the period of a VM that is recorded as late. */
     void watch(GuestId guest) {
-        var thread = Thread.ofVirtual().name("quorate-late-shutdown").unstarted(Supervised.logged(() -> {
+        // A start uses storage, on which a virtual thread would block its carrier.
+        var thread = Thread.ofPlatform().daemon().name("quorate-late-shutdown").unstarted(Supervised.logged(() -> {
             try {
                 await(guest);
             } catch (InterruptedException _) {
@@ -92,15 +93,25 @@ final class LateShutdowns {
             throws GuestException, InterruptedException {
         if (isLate(guest) && host.activity(guest).isEmpty()) {
             host.files().sync(guest);
-            if (host.files().read(guest, host.files().node()).isPresent()
-                    && !memberships.isHaManaged(guest)
-                    && !memberships.isStoppedByHa(guest)
-                    && isLate(guest)) {
-                reserved.start(log);
-                log.accept("started again after the late shutdown for a backup");
+            if (!memberships.isHaManaged(guest) && !memberships.isStoppedByHa(guest) && isLate(guest)) {
+                if (host.files().read(guest, host.files().node()).isPresent()) {
+                    reserved.startUnchanged(Map.of(), log);
+                    log.accept("started again after the late shutdown for a backup");
+                } else {
+                    host.files().find(guest.id()).ifPresent(this::reportMoved);
+                }
             }
             boot.settle(guest.id());
         }
+    }
+
+    /** The new node knows nothing of the request. */
+    private void reportMoved(GuestFile file) {
+        var guest = file.guest();
+        var message = guest + " has moved to node " + file.node() + " before it completed the shutdown for a backup;"
+                + " if it powers off, run " + guest.command("start") + " there";
+        LOG.log(Level.WARNING, message);
+        host.record(guest, "failed", Severity.WARNING, message);
     }
 
     private boolean isWatching(GuestId guest) {

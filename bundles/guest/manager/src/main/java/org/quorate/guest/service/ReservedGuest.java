@@ -159,11 +159,33 @@ final class ReservedGuest implements GuestHandle {
 
     /** Starts the guest, and returns false if it was already running. */
     boolean start(boolean skipLock, Consumer<String> log) throws GuestException, InterruptedException {
-        return start(skipLock, Map.of(), log);
+        return startWith(Map.of(), log, file -> {
+            requireStartable(file, skipLock);
+            return applyPending(file, log);
+        });
     }
 
-    /** Starts the guest with some settings replaced for this run. */
-    boolean start(boolean skipLock, Map<String, String> overrides, Consumer<String> log)
+    /**
+     * Starts a guest that was stopped only for a backup. Its pending changes stay pending: they could delete a disk before it is saved, or
+     * prevent the start.
+     *
+     * @param overrides replace settings for this run
+     */
+    void startUnchanged(Map<String, String> overrides, Consumer<String> log)
+            throws GuestException, InterruptedException {
+        startWith(overrides, log, file -> {
+            requireRestartable(file);
+            return file;
+        });
+    }
+
+    /** Checks a stopped guest, and returns the configuration to start it with. */
+    @FunctionalInterface
+    private interface Preparation {
+        GuestFile apply(GuestFile file) throws GuestException, InterruptedException;
+    }
+
+    private boolean startWith(Map<String, String> overrides, Consumer<String> log, Preparation preparation)
             throws GuestException, InterruptedException {
         requireOpen();
         try {
@@ -173,8 +195,7 @@ final class ReservedGuest implements GuestHandle {
             if (host.activity(guest).isPresent()) {
                 return false;
             }
-            requireStartable(file, skipLock);
-            launch(applyPending(file, log), overrides, log);
+            launch(preparation.apply(file), overrides, log);
         } catch (GuestException e) {
             host.record(guest, "failed", Severity.ERROR, "start failed: " + e.getMessage());
             throw e;
@@ -185,6 +206,17 @@ final class ReservedGuest implements GuestHandle {
 
     /** Checks the settings that the next start would use. */
     void requireStartable(GuestFile file, boolean skipLock) throws GuestException, InterruptedException {
+        requireNoObstacle(file, skipLock);
+        requireSupported(file, file.config().next().asText());
+    }
+
+    /** Checks the settings that {@link #startUnchanged} would use. */
+    void requireRestartable(GuestFile file) throws GuestException, InterruptedException {
+        requireNoObstacle(file, false);
+        requireSupported(file, file.settings());
+    }
+
+    private void requireNoObstacle(GuestFile file, boolean skipLock) throws GuestException, InterruptedException {
         if (file.isSet("template")) {
             throw new GuestException(Kind.CONFLICT, guest + " is a template, which cannot be started");
         }
@@ -192,7 +224,6 @@ final class ReservedGuest implements GuestHandle {
             file.requireUnlocked();
         }
         new GuestConflicts(host.files().tree()).requireNone(guest);
-        requireSupported(file, file.config().next().asText());
     }
 
     GuestFile applyPending(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {

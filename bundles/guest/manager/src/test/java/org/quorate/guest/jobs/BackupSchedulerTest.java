@@ -60,7 +60,7 @@ class BackupSchedulerTest {
 
     /** What happens during a guest's backup. */
     private interface During {
-        void run(long guest) throws GuestException, InterruptedException;
+        void run(long guest) throws GuestException, JobHost.CancelledException, InterruptedException;
     }
 
     private final class Node implements JobHost {
@@ -94,7 +94,7 @@ class BackupSchedulerTest {
 
         @Override
         public void backUp(long guest, Map<String, String> given, Consumer<String> log)
-                throws GuestException, InterruptedException {
+                throws GuestException, CancelledException, InterruptedException {
             parameters = given;
             during.run(guest);
             backups.add(guest + "@" + name);
@@ -491,6 +491,22 @@ class BackupSchedulerTest {
         migrating.clear();
         assertThat(at("2027-01-09T04:00")).containsExactly("101@n1", "100@n2");
         assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aCancelledBackupIsRepeatedUpToThreeTimes() throws Exception {
+        configure(NIGHTLY);
+        var first = new AtomicInteger();
+        during = guest -> {
+            if (guest == 101 || (guest == 100 && first.getAndIncrement() == 0)) {
+                throw new JobHost.CancelledException();
+            }
+        };
+        var saved = new ArrayList<>(at("2027-01-09T02:30"));
+        saved.addAll(settle());
+        assertThat(saved).containsExactlyInAnyOrder("100@n1", "200@n2");
+        assertThat(states()).containsExactly("ok", "failed", "ok");
+        assertThat(events).singleElement().asString().contains("guest 101 was interrupted 3 times");
     }
 
     @Test

@@ -67,6 +67,13 @@ class BackupPolicyTest {
     }
 
     @Test
+    void aRequestOnTheWrongNodeDoesNotFailTheJobsOfAGuest() throws Exception {
+        node.tree.texts().put("nodes/n2/qemu-server/101.conf", "name: b\n");
+        assertThat(backUp("vmid=100,101")).contains("n2");
+        assertThat(node.events).noneMatch(event -> event.startsWith("backup.failed"));
+    }
+
+    @Test
     void aTenantCannotChooseTheRetention() throws Exception {
         var tenant = user("VM.Backup /vms/100", "Datastore.AllocateSpace /storage/local");
         assertThatThrownBy(() -> node.manager.backUp(tenant, parameters("vmid=100", "prune-backups=keep-last=1")))

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.DiskImage;
@@ -59,7 +60,13 @@ class RunningBackupTest {
 
     private DiskImages images() {
         var image = TestNode.fake(DiskImage.class, (method, arguments) -> {
-            onRead.run();
+            try {
+                if (!method.equals("size")) {
+                    onRead.run();
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
             return switch (method) {
                 case "size" -> (long) data.length;
                 case "nextData" -> arguments[0];
@@ -162,6 +169,20 @@ class RunningBackupTest {
         assertThat(node.config(100)).doesNotContain("freeze");
     }
 
+    @ParameterizedTest
+    @CsvSource({"QEMU, stop", "LXC, stop", "LXC, snapshot"})
+    void aBackupAppliesNoPendingChange(GuestType type, String mode) throws Exception {
+        start(type);
+        var path = type.path("n1", 100);
+        var config = node.read(path)
+                + (type == GuestType.LXC ? "\n[pve:pending]\nmemory: 64\n" : "\n[PENDING]\ndelete: !scsi0\n");
+        node.tree.texts().put(path, config);
+        assertThat(node.await(submit("mode=" + mode))).isEqualTo("OK");
+        assertThat(node.read(path)).isEqualTo(config);
+        assertThat(node.runtime.guests).containsKey(100L);
+        assertRestorable(type.id());
+    }
+
     @Test
     void aVmThatIgnoresTheShutdownKeepsRunning() throws Exception {
         start(GuestType.QEMU);
@@ -218,6 +239,33 @@ class RunningBackupTest {
         node.runtime.guests.clear();
         await(() -> !awaitsRestart());
         assertThat(node.runtime.calls).doesNotContain("start 100");
+    }
+
+    @Test
+    void aLateVmThatLeavesTheNodeIsReported() throws Exception {
+        missTheShutdown();
+        node.events.clear();
+        node.tree.move(GuestType.QEMU.path("n1", 100), GuestType.QEMU.path("n2", 100));
+        node.runtime.guests.clear();
+        await(() -> !awaitsRestart());
+        assertThat(node.events).anyMatch(event -> event.startsWith("guest.failed 100"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBackupCountsAsCancelledOnlyIfItsVmHasStopped(boolean stopped) throws Exception {
+        start(GuestType.QEMU);
+        onRead = () -> {
+            if (stopped) {
+                node.runtime.guests.clear();
+            }
+            throw new UncheckedIOException(new IOException("the read has failed"));
+        };
+        var backup = node.manager.prepareBackup(ROOT, parameters("vmid=100"));
+        assertThat(backup.save(backup.guests().getFirst(), _ -> {}))
+                .isInstanceOfSatisfying(
+                        BackupResult.Failed.class,
+                        failed -> assertThat(failed.cancelled()).isEqualTo(stopped));
     }
 
     @Test
@@ -318,5 +366,40 @@ class RunningBackupTest {
         }
         Crashes.awaitCleanup(node);
         assertThat(files(node)).isEmpty();
+    }
+
+    @Test
+    void aTargetThatHangsDoesNotBlockBackupsToOthers() throws Exception {
+        start(GuestType.LXC);
+        var dead = Files.createDirectory(directory.resolve("dead"));
+        var mount = new Semaphore(0);
+        var blocked = new CopyOnWriteArrayList<Thread>();
+        node.manager.targets = file -> {
+            if (file.startsWith(dead)) {
+                Files.createFile(file);
+                throw new BackupTarget.StalledException(Duration.ofMinutes(15));
+            }
+            return BackupTarget.create(file);
+        };
+        node.manager.deleter = file -> {
+            if (file.startsWith(dead)) {
+                blocked.add(Thread.currentThread());
+                mount.acquireUninterruptibly();
+            }
+            Files.deleteIfExists(file);
+        };
+        try {
+            assertThat(node.await(submit("dumpdir=" + dead))).contains("the target has accepted nothing");
+            await(() -> !blocked.isEmpty());
+            assertThat(blocked).as("a virtual thread would block its carrier").noneMatch(Thread::isVirtual);
+            assertThat(node.await(submit())).isEqualTo("OK");
+            // The deletion would remove the next draft when the mount returns.
+            assertThat(node.await(submit("dumpdir=" + dead))).contains("is still being deleted");
+            assertThat(blocked).hasSize(1);
+        } finally {
+            mount.release(100);
+        }
+        await(() -> dead.toFile().list().length == 0);
+        assertRestorable("lxc");
     }
 }

@@ -48,10 +48,12 @@ public final class ClaimTable implements AutoCloseable {
     private final Processes processes;
     private final Map<Long, Set<Entry>> byOwner = new HashMap<>();
     private final KeyedLocks writing = new KeyedLocks();
-    private final ScheduledExecutorService publisher = executor("quorate-volume-claims");
+    private final ScheduledExecutorService publisher =
+            Supervised.executor(Thread.ofVirtual().name("quorate-volume-claims").factory());
 
-    /** Separate from the publisher, because it can wait for a storage. */
-    private final ScheduledExecutorService sweeper = executor("quorate-volume-claims-sweep");
+    /** Separate from the publisher, and on a platform thread, because it can block on a dead mount. */
+    private final ScheduledExecutorService sweeper = Supervised.executor(
+            Thread.ofPlatform().daemon().name("quorate-volume-claims-sweep").factory());
 
     private final DelayedTask repair = new DelayedTask(publisher, REPAIR_DELAY, this::repair);
     private final DelayedTask sweep = new DelayedTask(sweeper, REPAIR_DELAY, this::sweep);
@@ -75,10 +77,6 @@ public final class ClaimTable implements AutoCloseable {
         if (!select(entry -> entry.holder().equals(INTERRUPTED)).isEmpty()) {
             sweep.request();
         }
-    }
-
-    private static ScheduledExecutorService executor(String name) {
-        return Supervised.executor(Thread.ofVirtual().name(name).factory());
     }
 
     private synchronized boolean put(Entry entry) {

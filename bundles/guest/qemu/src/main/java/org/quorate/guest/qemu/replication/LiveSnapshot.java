@@ -103,7 +103,8 @@ final class LiveSnapshot implements DiskSnapshot {
             export(disks, valid);
         }
         lastRead = System.nanoTime();
-        Thread.ofVirtual().name("quorate-snapshot").start(Supervised.logged(this::watch));
+        // A virtual thread would block its carrier while it measures a dead mount.
+        Thread.ofPlatform().daemon().name("quorate-snapshot").start(Supervised.logged(this::watch));
     }
 
     private void requireInUse(List<DiskImages.Source> sources, long pid) throws IOException, InterruptedException {
