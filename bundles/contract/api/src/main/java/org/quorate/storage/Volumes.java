@@ -62,7 +62,7 @@ public interface Volumes {
 
     /**
      * Throws if deleting, renaming or overwriting a volume would harm a user: a process of this machine, another guest, or its owner under
-     * another name. The caller answers for the owner's settings that have this ID. The default checks nothing.
+     * another name. The caller answers for the owner's settings that have this ID, if the owner belongs to this node. The default checks nothing.
      */
     default void requireDisposable(String volume) throws StorageException, InterruptedException {}
 

@@ -1,6 +1,5 @@
 package org.quorate.guest.service;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
@@ -36,12 +35,6 @@ final class Replacement implements Restoration.Target {
     private static final String FIREWALL = "firewall";
     private static final String LAYOUT = "layout";
     private static final String SWITCHED = "switched";
-
-    /** The digest of the configuration that lists the new volumes as unused. */
-    private static final String LISTED = "listed";
-
-    /** Precedes the ID of a new volume in the key of its size. */
-    private static final String SIZE = "size.";
 
     private final GuestHost host;
     private final Memberships memberships;
@@ -179,11 +172,6 @@ final class Replacement implements Restoration.Target {
         var edit = new ConfigEdit(host, host.files().committed(guest));
         edit.set(edit.freeUnusedKey(), volume.id(), false);
         edit.write(_ -> {});
-        record.put(Map.of(
-                LISTED,
-                host.files().local(guest).config().digest(),
-                SIZE + volume.id(),
-                Long.toString(volume.bytes())));
     }
 
     /** Writes the new configuration with a lock, which stays until the firewall and the layout match it. */
@@ -262,7 +250,7 @@ final class Replacement implements Restoration.Target {
                 var found = host.files().find(guest.id());
                 var moved = found.isPresent() ? found : host.files().find(guest.id());
                 if (moved.isPresent()) {
-                    settleMoved(moved.get(), entry, log);
+                    reportMoved(moved.get(), entry, log);
                 }
                 return;
             }
@@ -274,39 +262,17 @@ final class Replacement implements Restoration.Target {
             }
         }
 
-        /**
-         * Only the guest's node may edit its configuration. That node may also have given a volume's name to another disk, so a volume is
-         * deleted only if the configuration and its size are as the restore left them.
-         */
-        private void settleMoved(GuestFile file, Journal.Entry entry, Consumer<String> log)
-                throws GuestException, InterruptedException {
-            var guest = entry.guest();
-            if (host.storage().get().isEmpty()) {
-                throw guest.error(Kind.FAILED, "the storage service has not started");
-            }
+        /** Deletes nothing: the guest's new node may have given a volume's name to another disk, such as that of a repeated restore. */
+        private void reportMoved(GuestFile file, Journal.Entry entry, Consumer<String> log) {
             boolean switched = entry.get(SWITCHED).isPresent();
-            boolean untouched = !switched
-                    && entry.get(LISTED).equals(Optional.of(file.config().digest()));
-            var outcomes = new ArrayList<String>();
-            for (var volume : entry.list(switched ? OLD : NEW)) {
-                var kept = volume + (switched ? " was replaced" : " may be incomplete") + "; check it, and delete it";
-                try {
-                    var size = host.volumes().find(volume).map(found -> Long.toString(found.bytes()));
-                    if (size.isPresent() && untouched && size.equals(entry.get(SIZE + volume))) {
-                        host.volumes().free(volume);
-                        outcomes.add("the incomplete " + volume + " was deleted; remove its unused entry");
-                    } else if (size.isPresent() || host.volumes().outage(volume).isPresent()) {
-                        outcomes.add(kept);
-                    }
-                } catch (StorageException e) {
-                    outcomes.add(kept + " (" + e.getMessage() + ")");
-                }
-            }
-            if (!outcomes.isEmpty()) {
-                var message = guest + " has moved to node " + file.node() + " after an interrupted restore: "
-                        + String.join("; ", outcomes);
+            var volumes = entry.list(switched ? OLD : NEW);
+            if (!volumes.isEmpty()) {
+                var message =
+                        entry.guest() + " has moved to node " + file.node() + " after an interrupted restore, which "
+                                + (switched ? "had replaced " : "had not completed ") + String.join(", ", volumes)
+                                + "; delete what remains of these disks, unless the guest now uses one of the names";
                 log.accept("warning: " + message);
-                host.record(guest, "failed", Severity.WARNING, message);
+                host.record(entry.guest(), "failed", Severity.WARNING, message);
             }
         }
 

@@ -186,7 +186,7 @@ class RestoreInPlaceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"untouched", "attached", "recreated"})
-    void aKilledRestoreOfAGuestThatHasMovedFreesOnlyWhatIsCertainlyItsOwn(String since) throws Exception {
+    void aKilledRestoreOfAGuestThatHasMovedDeletesNothing(String since) throws Exception {
         var partial = "local:100/vm-100-disk-3.raw";
         var crashes = new Crashes(node, directory);
         node.volumes.onActivate = crashes::copy;
@@ -202,7 +202,8 @@ class RestoreInPlaceTest {
         crashed.tree.texts().put(GuestType.QEMU.path("n2", 100), config);
         Crashes.recover(crashed);
         assertThat(crashed.events).contains("guest.failed 100 ");
-        assertThat(crashed.volumes.existing.contains(partial)).isEqualTo(!since.equals("untouched"));
+        // A repeated restore on the new node gives the same name, size and configuration.
+        assertThat(crashed.volumes.existing).contains(partial);
         assertThat(crashed.volumes.existing).containsAll(volumesBefore);
         assertThat(crashed.read(GuestType.QEMU.path("n2", 100))).isEqualTo(config);
     }

@@ -52,11 +52,18 @@ final class VolumeGuard {
         return firstUser(settings(), (setting, _) -> setting.guest() != guest);
     }
 
-    /** Implements {@link Volumes#requireDisposable}. A guest that is being destroyed gives up all its names. */
+    /**
+     * Implements {@link Volumes#requireDisposable}. A guest that is being destroyed gives up all its names. Only the guest's node can answer for
+     * its settings, because a reservation on another node does not keep them from changing.
+     */
     void requireDisposable() throws StorageException, InterruptedException {
         var settings = settings();
         boolean destroyed = ownerHasLock(settings, "destroyed");
-        refuse(firstUser(settings, (setting, name) -> !isOwner(setting) || !(destroyed || name.equals(volume.id()))));
+        refuse(firstUser(
+                settings,
+                (setting, name) -> !isOwner(setting)
+                        || !setting.node().equals(definitions.node())
+                        || !(destroyed || name.equals(volume.id()))));
         requireClosed();
     }
 

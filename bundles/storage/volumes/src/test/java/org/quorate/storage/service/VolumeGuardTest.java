@@ -68,6 +68,15 @@ class VolumeGuardTest {
         assertThat(disk.path()).doesNotExist();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"scsi0", "unused0", "lock: destroyed\nscsi0"})
+    void onlyTheNodeOfAGuestCanGiveUpItsSharedDisks(String key) throws Exception {
+        var id = "shared:100/vm-100-disk-0.raw";
+        site.files.put("nodes/n2/qemu-server/100.conf", key + ": " + id);
+        assertThatThrownBy(() -> node.free(id)).hasMessageContaining("used by guest 100");
+        assertThat(disk.path()).exists();
+    }
+
     @Test
     void aGuestThatIsBeingDestroyedGivesUpAllItsNames() throws Exception {
         site.files.put(OWNER, "lock: destroyed\nide0: again:100/vm-100-disk-0.raw\nunused0: " + disk.id());
