@@ -45,6 +45,7 @@ public final class BackupScheduler implements BackupSchedule {
     private final ProgressStore store;
     private final BackupSurvey survey;
     private final JobRun jobRun;
+    private final Postponements postponements;
     private final JobScheduler<Batch> runs = new JobScheduler<>(new Runner());
     private final Set<String> running = new HashSet<>();
 
@@ -74,7 +75,9 @@ public final class BackupScheduler implements BackupSchedule {
         coverage = new Coverage(tree, zone);
         store = new ProgressStore(tree);
         survey = new BackupSurvey(self, tree, host, coverage, store);
-        jobRun = new JobRun(tree, host, coverage, store, new Outcomes(tree, events, clock), clock, () -> closing);
+        postponements = new Postponements(clock);
+        jobRun = new JobRun(
+                tree, host, coverage, store, new Outcomes(tree, events, clock), clock, postponements, () -> closing);
     }
 
     /** Does what is due. */
@@ -152,6 +155,7 @@ public final class BackupScheduler implements BackupSchedule {
             store.read(guest.id()).forEach((job, progress) -> {
                 if (progress.isQueued()
                         && !running.contains(job)
+                        && !postponements.contains(guest.id())
                         && !host.awaitsStart(guest.id())
                         && !host.isMigrating(guest.id())) {
                     queued.computeIfAbsent(job, _ -> new HashMap<>()).put(guest, progress.queued());

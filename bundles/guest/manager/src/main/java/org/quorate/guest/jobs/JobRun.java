@@ -27,6 +27,7 @@ record JobRun(
         ProgressStore store,
         Outcomes outcomes,
         InstantSource clock,
+        Postponements postponements,
         BooleanSupplier closing) {
     private static final System.Logger LOG = System.getLogger(JobRun.class.getName());
     private static final int MAX_NAMED_FAILURES = 5;
@@ -66,6 +67,7 @@ record JobRun(
                     error = attempt(current.get(), guest, progress, log);
                 } catch (JobHost.CancelledException _) {
                     log.accept("guest " + guest.id() + " stays queued, because another operation cancelled its backup");
+                    postponements.add(guest.id());
                     continue; // The attempt counts as an interruption, which limits the repetitions.
                 }
                 if (error.isPresent() && host.isMigrating(guest.id()) && coverage.isInPlace(guest)) {

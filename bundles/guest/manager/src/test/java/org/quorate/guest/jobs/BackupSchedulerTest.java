@@ -502,9 +502,13 @@ class BackupSchedulerTest {
                 throw new JobHost.CancelledException();
             }
         };
-        var saved = new ArrayList<>(at("2027-01-09T02:30"));
-        saved.addAll(settle());
-        assertThat(saved).containsExactlyInAnyOrder("100@n1", "200@n2");
+        // An immediate repetition would block the start that often follows a stop.
+        assertThat(at("2027-01-09T02:30")).containsExactly("200@n2");
+        assertThat(at("2027-01-09T02:39")).isEmpty();
+        assertThat(at("2027-01-09T02:40")).containsExactly("100@n1");
+        assertThat(at("2027-01-09T02:50")).isEmpty();
+        assertThat(events).isEmpty();
+        assertThat(at("2027-01-09T03:00")).isEmpty();
         assertThat(states()).containsExactly("ok", "failed", "ok");
         assertThat(events).singleElement().asString().contains("guest 101 was interrupted 3 times");
     }
