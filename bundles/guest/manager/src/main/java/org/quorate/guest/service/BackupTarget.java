@@ -3,22 +3,16 @@ package org.quorate.guest.service;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.guest.archive.ReserveStreams;
-import org.quorate.support.DurableFiles;
 import org.quorate.threads.Supervised;
 
 /**
@@ -36,6 +30,7 @@ final class BackupTarget extends OutputStream {
 
     private final OutputStream out;
     private final Duration idleLimit;
+    private final Runnable abort;
 
     /** A virtual thread would block its carrier. */
     private final ExecutorService writer = Supervised.executor(
@@ -43,20 +38,19 @@ final class BackupTarget extends OutputStream {
 
     private boolean abandoned;
 
-    /** Takes over a stream that has no buffer. */
-    BackupTarget(OutputStream out, Duration idleLimit) {
+    /** Takes over a stream. {@code abort} tries to end a write that has been abandoned, and must not block. */
+    BackupTarget(OutputStream out, Duration idleLimit, Runnable abort) {
+        this.abort = abort;
         this.out = out;
         this.idleLimit = idleLimit;
     }
 
     /** Creates a private file that keeps the reserve of its file system. */
     static BackupTarget create(Path file) throws IOException {
-        var out = Channels.newOutputStream(Files.newByteChannel(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(DurableFiles.PRIVATE))));
+        var out = new DraftWriter(file);
         try {
-            return new BackupTarget(ReserveStreams.into(Objects.requireNonNull(file.getParent()), out), IDLE_LIMIT);
+            return new BackupTarget(
+                    ReserveStreams.into(Objects.requireNonNull(file.getParent()), out), IDLE_LIMIT, out::kill);
         } catch (IOException e) {
             out.close();
             throw e;
@@ -98,6 +92,11 @@ final class BackupTarget extends OutputStream {
         }
     }
 
+    private void abandon() {
+        abandoned = true;
+        abort.run();
+    }
+
     @FunctionalInterface
     private interface Step {
         void run() throws IOException;
@@ -124,10 +123,10 @@ final class BackupTarget extends OutputStream {
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (TimeoutException _) {
-            abandoned = true;
+            abandon();
             throw new StalledException(idleLimit);
         } catch (InterruptedException _) {
-            abandoned = true;
+            abandon();
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         }

@@ -356,7 +356,8 @@ class RunningBackupTest {
                         mount.acquireUninterruptibly();
                     }
                 },
-                Duration.ofMillis(50));
+                Duration.ofMillis(50),
+                () -> {});
         try {
             assertThat(node.await(submit("mode=stop"))).contains("the target has accepted nothing");
             assertThat(node.runtime.guests.containsKey(100L)).isEqualTo(running);
