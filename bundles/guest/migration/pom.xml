@@ -38,5 +38,10 @@
       <artifactId>org.osgi.service.component</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

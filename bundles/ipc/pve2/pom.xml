@@ -24,5 +24,14 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.ipc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.pve.formats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -40,5 +40,9 @@
       <groupId>org.eclipse.parsson</groupId>
       <artifactId>jakarta.json</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.pve.formats</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -29,5 +29,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.pve.formats</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -2,6 +2,7 @@ package org.quorate.guest;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** Gives HA, migration and replication exclusive access to a guest on this node. Checks no privileges. An OSGi service; thread safe. */
@@ -28,6 +29,16 @@ public interface GuestControl {
 
     /** Returns the state of a guest's process on this node, whichever node owns the guest; empty if there is none. Reserves nothing. */
     Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException;
+
+    /**
+     * Lists the guests of a type that may have a process on this node, including those of Proxmox VE. All others have no {@link #activity}, so
+     * that one call replaces thousands.
+     *
+     * @return empty if that is unknown, which is the default
+     */
+    default Optional<Set<Long>> mayRun(String type) throws GuestException, InterruptedException {
+        return Optional.empty();
+    }
 
     /**
      * Returns why an automatic start of a guest on this node has to wait: the machine is still starting its storage services, or a

@@ -3,6 +3,7 @@ package org.quorate.guest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 import org.quorate.access.Caller;
@@ -18,6 +19,16 @@ import org.quorate.access.Caller;
 public interface Guests {
     /** Returns the state of a guest's process; empty if the guest is stopped. Checks no privileges. */
     Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException;
+
+    /**
+     * Lists the guests of a type that may have a process on this node, including those of Proxmox VE. All others have no {@link #activity}, so
+     * that one call replaces thousands.
+     *
+     * @return empty if that is unknown, which is the default
+     */
+    default Optional<Set<Long>> mayRun(String type) throws GuestException, InterruptedException {
+        return Optional.empty();
+    }
 
     /**
      * Creates a guest and the volumes that it requests, and returns the UPID. Nothing remains if the task fails.

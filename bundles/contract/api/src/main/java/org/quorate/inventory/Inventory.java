@@ -16,6 +16,13 @@ public interface Inventory {
      */
     List<Guest> guests(Caller caller);
 
+    /** Lists those {@link #guests} that belong to a node. */
+    default List<Guest> guestsOn(String node, Caller caller) {
+        return guests(caller).stream()
+                .filter(guest -> guest.node().equals(node))
+                .toList();
+    }
+
     /**
      * Returns one guest, without checking privileges.
      *

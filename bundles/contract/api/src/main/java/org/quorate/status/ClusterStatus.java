@@ -37,6 +37,11 @@ public interface ClusterStatus {
     /** Returns the measurements of the last five minutes, by name. */
     SortedMap<String, String> measurements();
 
+    /** Returns one of the {@link #measurements}, without copying the others. */
+    default Optional<String> measurement(String name) {
+        return Optional.ofNullable(measurements().get(name));
+    }
+
     /** Returns a description of this node's synchronization with the status group. */
     String phase();
 

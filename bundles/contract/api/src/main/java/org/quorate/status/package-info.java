@@ -6,7 +6,7 @@
  * not block. Current members receive each update, and nodes that join later are synchronized. Services are thread safe.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.status;
 

@@ -124,6 +124,15 @@ public interface ClusterTree {
         }
     }
 
+    /**
+     * Returns all replicated files as they are now, including every change that any other read on this node has seen. Use it to read several
+     * files consistently, or to parse a file only after it has changed. A node's implementation takes constant time and does not block. The
+     * default copies all files, and is not atomic.
+     */
+    default TreeSnapshot snapshot() {
+        return CopiedSnapshot.of(this);
+    }
+
     /** Creates an empty file. */
     CompletableFuture<Long> create(String path);
 

@@ -28,13 +28,13 @@ import picocli.CommandLine.Option;
         description = {
             "Starts a temporary cluster, prints progress to standard error and the results to standard output. If a part fails, the others continue on a new cluster, and the exit code is 1.",
             "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, latency, cold, warm, outage and scale add libsqlite3-dev. Packet loss, failover, outage, ha and scale add nftables; ha also needs fence-agents and resource-agents.",
-            "The parts idle (memory and CPU at rest), latency (5 writes per second), cold (the first creates), warm (creates after a warm-up), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers. The part scale measures start, rest, creates, a rolling restart and an outage of one system at a time."
+            "The parts idle (memory and CPU at rest), latency (5 writes per second), cold (the first creates), warm (creates after a warm-up), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers. The part scale measures start, rest, creates, a rolling restart and an outage of one system at a time. The part guests measures lists, operations, rest and a restart with thousands of guests."
         })
 public final class BenchCommand implements Callable<Integer> {
     private static final Pattern WATCHDOG =
             Pattern.compile("\"watchdog(:[^\"]*)?\"(?!\\s*:\\s*\"\")", Pattern.CASE_INSENSITIVE);
     private static final String COMMAND = "quorate bench";
-    private static final String SHIPPED_SCRIPTS = "share/peer-scripts";
+    static final String SHIPPED_SCRIPTS = "share/peer-scripts";
     private static final String PEER = "--peer or --peer-scripts DIR";
     private static final int MAX_SIZE_BYTES = 1_000_000;
 
@@ -62,6 +62,14 @@ public final class BenchCommand implements Callable<Integer> {
             description =
                     "Comma-separated features of the nodes, as for 'quorate node'. Give the option twice to compare two lists in idle, latency, cold, warm and scale.")
     private List<String> features = new ArrayList<>();
+
+    @Option(
+            names = "--guests",
+            paramLabel = "N",
+            description =
+                    "Number of guests in the part guests, with a fifth as many users, HA resources and firewall rules. Default: 5000.")
+    @Range(min = 100, max = 10_000)
+    private int guests = 5000;
 
     @Option(names = "--seconds", paramLabel = "T", description = "Duration of each rate measurement. Default: 4.")
     @Range(min = 1, max = 3600)
@@ -178,7 +186,7 @@ public final class BenchCommand implements Callable<Integer> {
             throw usage("--only stores needs " + PEER + ", --store-jars DIR, three nodes and no --on-loopback:"
                     + " etcd and ZooKeeper run in namespaces");
         }
-        for (Part part : List.of(Part.RECOVERY, Part.OUTAGE, Part.HA, Part.JOIN, Part.SCALE)) {
+        for (Part part : List.of(Part.RECOVERY, Part.OUTAGE, Part.HA, Part.JOIN, Part.SCALE, Part.GUESTS)) {
             if (parts.contains(part) && nodes < BenchOptions.DEFAULT_NODES) {
                 throw usage("--only " + part.text() + " needs three nodes or more: one node of two is not quorate");
             }
@@ -188,6 +196,9 @@ public final class BenchCommand implements Callable<Integer> {
                 throw usage("--only " + part.text() + " needs " + PEER
                         + ", and no --on-loopback: a machine is disconnected in its namespace");
             }
+        }
+        if (parts.contains(Part.GUESTS) && !features.isEmpty()) {
+            throw usage("--only guests needs the default features; omit --features");
         }
         if (settings != null && Files.exists(settings)) {
             refuseWatchdog(settings);
@@ -207,7 +218,8 @@ public final class BenchCommand implements Callable<Integer> {
                 Optional.ofNullable(storeJars),
                 namespaces,
                 losses == null ? List.of() : numbers("--loss", losses, MAX_LOSS_PERCENT),
-                List.copyOf(features));
+                List.copyOf(features),
+                guests);
         if (features.size() > (options.needsBenchCommands() ? 1 : 2)) {
             throw usage("--features can be given twice for the parts idle, latency, cold, warm and scale,"
                     + " and otherwise once");

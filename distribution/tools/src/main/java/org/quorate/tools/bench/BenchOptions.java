@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param namespaces whether the Quorate nodes also run in network namespaces
  * @param losses packet loss percentages to measure
  * @param features up to two feature lists, each for one Quorate cluster
+ * @param guests the number of guests for {@link Part#GUESTS}
  */
 record BenchOptions(
         int nodes,
@@ -39,13 +40,15 @@ record BenchOptions(
         Optional<Path> storeJars,
         boolean namespaces,
         List<Integer> losses,
-        List<String> features) {
+        List<String> features,
+        int guests) {
     static final int DEFAULT_NODES = 3;
 
     private static final int TUNED_TOKEN_MILLIS = 1000;
 
-    /** The parts that use only the mounts and logs of the nodes. */
-    private static final Set<Part> EXTERNAL = Set.of(Part.IDLE, Part.LATENCY, Part.COLD, Part.WARM, Part.SCALE);
+    /** The parts that use only the mounts, logs and ordinary interfaces of the nodes. */
+    private static final Set<Part> EXTERNAL =
+            Set.of(Part.IDLE, Part.LATENCY, Part.COLD, Part.WARM, Part.SCALE, Part.GUESTS);
 
     /** The parts of the benchmark. Those from {@link #RECOVERY} onward run only on request. */
     enum Part {
@@ -64,7 +67,8 @@ record BenchOptions(
         OUTAGE(Timers.DEFAULT),
         HA(Timers.DEFAULT),
         JOIN(Timers.DEFAULT),
-        SCALE(Timers.DEFAULT);
+        SCALE(Timers.DEFAULT),
+        GUESTS(Timers.DEFAULT);
 
         private final Timers timers;
 
@@ -78,9 +82,9 @@ record BenchOptions(
         }
     }
 
-    /** Returns whether the run needs a shared cluster with these timers. {@link Part#SCALE} has its own clusters. */
+    /** Returns whether the run needs a shared cluster with these timers. {@link Part#SCALE} and {@link Part#GUESTS} have their own clusters. */
     boolean uses(Timers timers) {
-        return parts.stream().anyMatch(part -> part.timers == timers && part != Part.SCALE)
+        return parts.stream().anyMatch(part -> part.timers == timers && part != Part.SCALE && part != Part.GUESTS)
                 || (timers == Timers.TUNED && !losses.isEmpty());
     }
 
@@ -91,7 +95,9 @@ record BenchOptions(
 
     /** Returns whether a part needs the peer's file system. */
     boolean needsPeerFiles() {
-        return has(Part.FILES) || has(Part.OUTAGE) || parts.stream().anyMatch(EXTERNAL::contains);
+        return has(Part.FILES)
+                || has(Part.OUTAGE)
+                || parts.stream().anyMatch(part -> EXTERNAL.contains(part) && part != Part.GUESTS);
     }
 
     /** Returns the node numbers, starting at 1. */

@@ -107,6 +107,9 @@ final class BenchRun {
             if (options.has(Part.SCALE)) {
                 scale(network, tools.orElseThrow(), key, files);
             }
+            if (options.has(Part.GUESTS)) {
+                guests(key);
+            }
         }
         facts.put(
                 "machine",
@@ -140,6 +143,27 @@ final class BenchRun {
                 files,
                 () -> new CorosyncNodes(
                         options, Timers.DEFAULT, namespaces.orElseThrow(), tools, key, false, children));
+    }
+
+    /** The nodes use loopback addresses even with a peer, because this process is their REST client. */
+    private void guests(Optional<ClusterKey> key) throws StartException, InterruptedException {
+        var network = Network.Loopback.free(options.nodes());
+        var part = new GuestsPart(
+                options,
+                () -> new QuorateNodes(
+                        options,
+                        Series.QUORATE,
+                        Timers.DEFAULT,
+                        directory.scaleHomes(++scaleClusters),
+                        program,
+                        network,
+                        key,
+                        Optional.empty(),
+                        children),
+                new Pve2Load(program.getParent().resolveSibling(BenchCommand.SHIPPED_SCRIPTS), children),
+                measurements,
+                progress);
+        runner.runSystem("guests", part, part.steps());
     }
 
     private void scale(String system, FileLoad files, Supplier<BenchCluster> clusters)

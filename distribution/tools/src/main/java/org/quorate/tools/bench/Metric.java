@@ -25,6 +25,9 @@ record Metric(String heading, String id, String text, String unit, int digits) {
         if (options.has(Part.SCALE)) {
             rows.addAll(ScalePart.METRICS);
         }
+        if (options.has(Part.GUESTS)) {
+            rows.addAll(GuestMetrics.of(options));
+        }
         return rows;
     }
 

@@ -34,7 +34,7 @@ final class QuorateNodes implements BenchCluster {
     private static final String ROTATION = "rotation_us";
 
     private static final String CORES = "cpu";
-    private static final String LOG = "log/quorate.log";
+    static final String LOG = "log/quorate.log";
 
     /** The timeout for a new ring; much longer than the token and consensus timeouts together. */
     private static final int NEW_RING_SECONDS = 60;
@@ -67,6 +67,7 @@ final class QuorateNodes implements BenchCluster {
     private final Map<Integer, RingLog> logs = new ConcurrentHashMap<>();
     private final Duration startTimeout;
     private int groups;
+    private boolean rest;
 
     /**
      * Creates the cluster without starting it.
@@ -101,6 +102,16 @@ final class QuorateNodes implements BenchCluster {
         this.second = second;
         this.children = children;
         this.startTimeout = options.timeout();
+    }
+
+    /** Lets the nodes that start from now on serve the REST API on a free port. */
+    void enableRest() {
+        rest = true;
+    }
+
+    /** Returns the parent of the home directories. */
+    Path directory() {
+        return directory;
     }
 
     @Override
@@ -307,8 +318,14 @@ final class QuorateNodes implements BenchCluster {
 
     @Override
     public Process launch(int number) throws StartException {
+        return launch(number, network.inside(number), List.of());
+    }
+
+    /** Starts a node with a command prefix, which must {@code exec} it, and additional arguments. */
+    Process launch(int number, List<String> prefix, List<String> arguments) throws StartException {
         logs.put(number, new RingLog(node(number).home().resolve(LOG)));
-        var builder = node(number).builder(network.inside(number), program, mounts, false);
+        var builder = node(number).builder(prefix, program, mounts, rest);
+        builder.command().addAll(arguments);
         features.ifPresent(list -> builder.command().addAll(List.of("--features", list)));
         Process process = children.start(builder);
         running.put(number, process);

@@ -21,6 +21,7 @@ import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeProblem;
+import org.quorate.tree.TreeSnapshot;
 import org.quorate.tree.TreeStatus;
 import org.quorate.tree.TreeWatch;
 
@@ -112,6 +113,11 @@ public final class BundleTree implements ClusterTree {
     }
 
     // ---- reads
+
+    @Override
+    public TreeSnapshot snapshot() {
+        return tree.snapshot();
+    }
 
     @Override
     public int maxFileBytes() {

@@ -28,6 +28,7 @@ import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.RingVotes;
+import org.quorate.clusterfs.snapshot.ReplicaSnapshot;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
@@ -56,6 +57,7 @@ import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeLock;
 import org.quorate.tree.TreeProblem;
+import org.quorate.tree.TreeSnapshot;
 import org.quorate.tree.TreeStatus;
 import org.quorate.tree.TreeWatch;
 
@@ -400,6 +402,11 @@ public final class ClusterTreeService implements ClusterTree {
     }
 
     @Override
+    public TreeSnapshot snapshot() {
+        return new ReplicaSnapshot(host.tree());
+    }
+
+    @Override
     public int maxFileBytes() {
         return admission.maxFileBytes();
     }
@@ -446,6 +453,10 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Override
     public byte[] content(String path) throws TreeException {
+        var generated = virtual.generate(path);
+        if (generated != null) {
+            return generated;
+        }
         var reader = reader();
         return reader.content(reader.entry(path).inode());
     }

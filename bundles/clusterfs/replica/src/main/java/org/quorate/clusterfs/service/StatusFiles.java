@@ -36,6 +36,7 @@ final class StatusFiles {
             LAST_START.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis() / 1000));
     private boolean wasQuorate = true;
     private int quorumChanges;
+    private volatile @Nullable GuestList guestList;
 
     /** What is there of those that know of other nodes; any of them may be null. */
     interface Services {
@@ -80,14 +81,12 @@ final class StatusFiles {
     }
 
     private String version() {
-        var text = new StringBuilder("{\n\"starttime\": ").append(startSeconds);
+        var text = new StringBuilder(2048).append("{\n\"starttime\": ").append(startSeconds);
         text.append(",\n\"clinfo\": ").append(membersVersion());
         text.append(",\n\"vmlist\": ").append(guests.get().version());
         observed.counts()
-                .forEach((path, count) -> text.append(",\n")
-                        .append(StatusJson.quoted(path))
-                        .append(": ")
-                        .append(count));
+                .forEach((path, count) ->
+                        text.append(",\n\"").append(path).append("\": ").append(count.get()));
         return text.append(",\n\"kvstore\": {\n")
                 .append(values())
                 .append("}\n}\n")
@@ -157,8 +156,20 @@ final class StatusFiles {
                 + "}";
     }
 
+    private record GuestList(Guests guests, String text) {}
+
+    /** The mount asks for the size of the file whenever it is listed or opened. */
     private String guestList() {
-        var list = guests.get();
+        var current = guests.get();
+        var known = guestList;
+        if (known == null || !known.guests().equals(current)) {
+            known = new GuestList(current, guestList(current));
+            guestList = known;
+        }
+        return known.text();
+    }
+
+    private static String guestList(Guests list) {
         var text = new StringBuilder("{\n\"version\": ").append(list.version());
         var separator = ",\n\"ids\": {\n";
         for (var guest : list.all()) {

@@ -110,6 +110,12 @@ final class VirtualEntries {
         return virtual == null ? null : virtual.name();
     }
 
+    /** Generates a file of the root once, whereas its {@link #entry} and its content would do so twice. Returns null for any other path. */
+    byte @Nullable [] generate(String path) {
+        var virtual = byName.get(path);
+        return virtual == null ? null : virtual.bytes();
+    }
+
     byte @Nullable [] content(long inode) {
         if (HistoryDirectory.isPast(inode)) {
             return past.content(inode).orElse(null);

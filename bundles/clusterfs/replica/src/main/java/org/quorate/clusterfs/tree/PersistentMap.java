@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +103,58 @@ public final class PersistentMap<K extends Comparable<? super K>, V> {
     /** The values of all keys that are not less than the given one, ascending. */
     public Iterable<V> valuesFrom(K least) {
         return () -> new Ascending<>(root, least);
+    }
+
+    /**
+     * Passes on the values of both maps that the other one lacks under the same key, compared by identity. Subtrees that the maps share are
+     * skipped, so the time depends on the number of changes between them.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public void forEachDifference(PersistentMap<K, V> other, Consumer<V> different) {
+        var own = new Cursor<>(root);
+        var others = new Cursor<>(other.root);
+        while (own.next != null || others.next != null || !own.above.isEmpty() || !others.above.isEmpty()) {
+            if (own.next != null && own.next == others.next) {
+                own.next = null;
+                others.next = null;
+            } else if (own.next != null || others.next != null) {
+                // Only the higher subtree can contain the other one.
+                (height(own.next) >= height(others.next) ? own : others).descend();
+            } else {
+                int order = own.above.isEmpty()
+                        ? 1
+                        : others.above.isEmpty() ? -1 : own.above.element().key.compareTo(others.above.element().key);
+                var first = order <= 0 ? own.take() : null;
+                var second = order >= 0 ? others.take() : null;
+                if (first != second) {
+                    Stream.of(first, second).filter(Objects::nonNull).forEach(different);
+                }
+            }
+        }
+    }
+
+    /** A position in ascending order. The subtree {@code next} comes first, and then each node of {@code above} with its right subtree. */
+    private static final class Cursor<K, V> {
+        final ArrayDeque<Node<K, V>> above = new ArrayDeque<>();
+
+        @Nullable
+        Node<K, V> next;
+
+        Cursor(@Nullable Node<K, V> root) {
+            next = root;
+        }
+
+        void descend() {
+            var node = Objects.requireNonNull(next);
+            above.push(node);
+            next = node.left;
+        }
+
+        V take() {
+            var node = above.pop();
+            next = node.right;
+            return node.value;
+        }
     }
 
     private static int height(@Nullable Node<?, ?> node) {

@@ -2,6 +2,7 @@ package org.quorate.clusterfs.tree;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** All entries at one version. Immutable, so it can be read and kept by any thread. */
@@ -176,6 +177,11 @@ public final class Tree {
     /** The same from an inode on. */
     public Iterable<Entry> inodesFrom(long least) {
         return byInode.valuesFrom(least);
+    }
+
+    /** Passes on the entries of both trees that the other one does not share, in a time that depends on their number. */
+    public void forEachDifference(Tree other, Consumer<Entry> different) {
+        byInode.forEachDifference(other.byInode, different);
     }
 
     /** The highest inode; 0 if there is only the root. */

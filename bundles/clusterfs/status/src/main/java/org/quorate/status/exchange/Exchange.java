@@ -121,6 +121,11 @@ public final class Exchange {
         return measurements.at(nowNanos);
     }
 
+    /** Returns one measurement, or null. */
+    public @Nullable String measurement(String name, long nowNanos) {
+        return measurements.at(name, nowNanos);
+    }
+
     /** Entries of the log, the newest first. */
     public Iterable<LogEntry> newestFirst() {
         return log.newestFirst();

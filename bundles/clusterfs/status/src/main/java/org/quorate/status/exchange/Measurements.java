@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The last value of everything that is measured. What is silent for five minutes is forgotten. */
 final class Measurements {
@@ -36,5 +37,12 @@ final class Measurements {
         var texts = new TreeMap<String, String>();
         byName.forEach((name, measured) -> texts.put(name, measured.text()));
         return texts;
+    }
+
+    /** Returns one measurement; null if there is none, or if it has expired. */
+    @Nullable
+    String at(String name, long nowNanos) {
+        var measured = byName.get(name);
+        return measured == null || nowNanos - measured.nanos() > LIFE_NANOS ? null : measured.text();
     }
 }

@@ -74,7 +74,7 @@ public final class NodeMeasurements {
     }
 
     void tell() throws IOException {
-        var present = status.measurements().get(name);
+        var present = status.measurement(name).orElse(null);
         if (present == null || present.equals(own)) {
             var reading = machine.read();
             own = columns(reading, clock.instant().getEpochSecond());

@@ -139,6 +139,11 @@ public final class StatusService implements ClusterStatus, ClusterLog {
     }
 
     @Override
+    public Optional<String> measurement(String name) {
+        return host.look(exchange -> Optional.ofNullable(exchange.measurement(name, System.nanoTime())));
+    }
+
+    @Override
     public String phase() {
         return host.look(Exchange::text);
     }

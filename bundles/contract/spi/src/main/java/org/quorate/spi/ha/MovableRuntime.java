@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -17,6 +18,16 @@ import org.osgi.annotation.versioning.ConsumerType;
 public interface MovableRuntime extends ResourceRuntime {
     /** Returns the node of every resource of this type that exists, by the name of the resource. */
     Map<String, String> locations();
+
+    /**
+     * Lists the names of the resources that may be running on this node, whatever their location. HA then skips the periodic probe of each
+     * stopped resource that is not listed. Must return within five seconds.
+     *
+     * @return empty if that is unknown, which is the default
+     */
+    default Optional<Set<String>> mayRun() throws InterruptedException {
+        return Optional.empty();
+    }
 
     /** Returns why a node could not run a resource after the failure of its present node; empty if it could. */
     default Optional<String> recoveryObstacle(String name, String node) {

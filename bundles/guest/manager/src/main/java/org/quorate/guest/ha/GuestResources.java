@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.quorate.guest.GuestControl;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -28,7 +29,6 @@ import org.quorate.spi.ha.ResourceAnswer.Remedy;
 import org.quorate.spi.ha.RuntimeMetadata;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volumes;
-import org.quorate.tree.TreeException;
 
 /** Starts, stops, moves and recovers the guests of one type for HA. The name of a resource is the VMID. Thread safe. */
 abstract class GuestResources implements MovableRuntime {
@@ -110,13 +110,23 @@ abstract class GuestResources implements MovableRuntime {
     }
 
     @Override
+    public Optional<Set<String>> mayRun() throws InterruptedException {
+        try {
+            return control.mayRun(type.id())
+                    .map(ids -> ids.stream().map(String::valueOf).collect(Collectors.toSet()));
+        } catch (GuestException _) {
+            return Optional.empty(); // The probes report it.
+        }
+    }
+
+    @Override
     public Optional<String> recoveryObstacle(String name, String node) {
         try {
             var conflict = new GuestConflicts(files.tree()).find(id(name));
             return conflict.isPresent()
                     ? conflict
                     : files.disks(id(name), replicas()).flatMap(disks -> disks.obstacle(node));
-        } catch (GuestException | TreeException | StorageException e) {
+        } catch (GuestException | StorageException e) {
             return Optional.of("its configuration cannot be read: " + e.getMessage());
         }
     }
@@ -127,7 +137,7 @@ abstract class GuestResources implements MovableRuntime {
             return files.disks(id(name), replicas())
                     .map(DiskAccess::recoveryOrder)
                     .orElse(List.of());
-        } catch (GuestException | TreeException | StorageException _) {
+        } catch (GuestException | StorageException _) {
             return List.of(); // This is an obstacle.
         }
     }
@@ -149,7 +159,7 @@ abstract class GuestResources implements MovableRuntime {
             return files.disks(id, Optional.empty())
                     .filter(DiskAccess::isAllShared)
                     .isPresent();
-        } catch (TreeException | StorageException _) {
+        } catch (StorageException _) {
             return false;
         }
     }
@@ -317,7 +327,7 @@ abstract class GuestResources implements MovableRuntime {
                 LOG.log(Level.WARNING, "ha: removed the stale lock ''{0}'' of guest {1}", lock, name);
             }
             return Optional.empty();
-        } catch (GuestException | TreeException | FormatException | StorageException e) {
+        } catch (GuestException | FormatException | StorageException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             return Optional.of(String.valueOf(control.cancellation(e).getMessage()));
@@ -325,7 +335,7 @@ abstract class GuestResources implements MovableRuntime {
     }
 
     /** A replication job that has never run must not take the configuration away from the only disks. */
-    private void requireCopies(long id) throws TreeException, FormatException, StorageException, InterruptedException {
+    private void requireCopies(long id) throws FormatException, StorageException, InterruptedException {
         var disks = files.disks(id, replicas());
         var unshared = disks.isPresent() ? disks.get().unshared() : List.<GuestDisk>of();
         var guard = replicas();

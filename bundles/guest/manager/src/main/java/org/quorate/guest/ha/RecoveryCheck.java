@@ -24,7 +24,6 @@ import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.storage.StorageException;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
 /** Warns of HA guests that could not be recovered, because no other node reaches their disks. */
 @Component(property = HealthCheck.NAME + "=ha-storage")
@@ -62,10 +61,11 @@ public final class RecoveryCheck implements HealthCheck {
                 var keys = services.get(type.haId(id));
                 if (keys != null && !NEVER_RECOVERED.contains(keys.getOrDefault("state", ""))) {
                     try {
-                        finding(files.disks(id, node, Optional.ofNullable(replicas)), node, names)
+                        files.disks(id, Optional.ofNullable(replicas))
+                                .flatMap(disks -> finding(disks, node, names))
                                 .ifPresent(findings::add);
-                    } catch (TreeException | StorageException _) {
-                        // The guest has just moved or been destroyed, or the replication check reports the problem.
+                    } catch (StorageException _) {
+                        // The replication check reports the problem.
                     }
                 }
             });

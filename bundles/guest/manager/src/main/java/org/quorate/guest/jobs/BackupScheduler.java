@@ -89,8 +89,8 @@ public final class BackupScheduler implements BackupSchedule {
         });
         var jobs = coverage.jobs();
         // An editor may be rewriting the file, and a job that seems removed would lose its progress.
-        boolean settled = jobs.content().equals(previousJobs);
-        previousJobs = jobs.content();
+        boolean settled = jobs.digest().equals(previousJobs);
+        previousJobs = jobs.digest();
         if ((jobs.all().isEmpty() && store.guests().isEmpty()) || host.leavesJobsToOthers(self)) {
             findings = List.of();
             return;
@@ -140,7 +140,7 @@ public final class BackupScheduler implements BackupSchedule {
         }
         if (!outdated.isEmpty()) {
             ClusterTree.await(tree.sync());
-            if (!coverage.jobs().content().equals(jobs.content())) {
+            if (!coverage.jobs().digest().equals(jobs.digest())) {
                 return false;
             }
             store.updateAll(outdated, edit);

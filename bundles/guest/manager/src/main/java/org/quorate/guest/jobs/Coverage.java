@@ -1,33 +1,29 @@
 package org.quorate.guest.jobs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.quorate.access.UserConfig;
 import org.quorate.guest.jobs.core.Timetable;
 import org.quorate.pve.formats.CalendarEvent;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.GuestSelection;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.JobsConfig;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 
-/** Reads the jobs and the guests that they cover from this node's replica. Parses a file only after it has changed. Thread safe. */
+/** Reads the jobs and the guests that they cover from this node's replica.  Thread safe. */
 final class Coverage {
     static final Pattern GUEST_ID = Pattern.compile("[1-9][0-9]{0,8}");
 
-    private static final Pattern CONFIG = Pattern.compile(GUEST_ID + "\\.conf");
+    private static final long MAX_ID = 999_999_999;
 
     /**
      * A job of {@code jobs.cfg}.
@@ -48,7 +44,7 @@ final class Coverage {
     record Guest(long id, GuestType type, String node, long changed) {}
 
     /** The jobs, and the pools if a job needs them. */
-    record Jobs(String content, List<Job> all, Map<Long, String> poolOfGuest, Set<String> pools) {
+    record Jobs(String digest, List<Job> all, Map<Long, String> poolOfGuest, Set<String> pools) {
         Optional<Job> find(String id) {
             return all.stream().filter(job -> job.id().equals(id)).findFirst();
         }
@@ -61,7 +57,6 @@ final class Coverage {
     private final ClusterTree tree;
     private final ZoneId zone;
     private Jobs jobs = new Jobs("", List.of(), Map.of(), Set.of());
-    private String users = "";
 
     Coverage(ClusterTree tree, ZoneId zone) {
         this.tree = tree;
@@ -69,21 +64,16 @@ final class Coverage {
     }
 
     synchronized Jobs jobs() throws TreeException {
-        var bytes = tree.contentOrEmpty(JobsConfig.FILE);
-        var content = new String(bytes, UTF_8);
-        if (!content.equals(jobs.content())) {
-            var all = JobsConfig.parse(bytes).jobs().stream().map(this::compile).toList();
-            jobs = new Jobs(content, all, jobs.poolOfGuest(), jobs.pools());
+        var view = ClusterView.of(tree);
+        var config = view.jobs();
+        if (!config.digest().equals(jobs.digest())) {
+            var all = config.jobs().stream().map(this::compile).toList();
+            jobs = new Jobs(config.digest(), all, jobs.poolOfGuest(), jobs.pools());
         }
         if (jobs.all().stream().anyMatch(job -> job.selection().pool().isPresent())) {
-            var current = new String(tree.contentOrEmpty("user.cfg"), UTF_8);
-            if (!current.equals(users)) {
-                users = current;
-                var pools = UserConfig.parse(current).pools();
-                var poolOfGuest = new HashMap<Long, String>();
-                pools.forEach((name, pool) -> pool.guests().forEach(guest -> poolOfGuest.put(guest, name)));
-                jobs = new Jobs(content, jobs.all(), poolOfGuest, Set.copyOf(pools.keySet()));
-            }
+            var pools = view.pools();
+            jobs = new Jobs(
+                    jobs.digest(), jobs.all(), pools.byGuest(), pools.byName().keySet());
         }
         return jobs;
     }
@@ -112,26 +102,24 @@ final class Coverage {
         return tree.has(JobsConfig.FILE) ? modified(tree.entry(JobsConfig.FILE)) : 0;
     }
 
-    /** Lists the guests of all nodes by ascending ID. The list can lack a guest that is moving. */
+    /** Lists the guests of all nodes by ascending ID. */
     List<Guest> guests() {
-        return children(tree, "nodes").stream()
-                .flatMap(node -> guestsOf(node.name()).stream())
-                .sorted(Comparator.comparingLong(Guest::id))
-                .toList();
+        return describe(ClusterView.of(tree).guests().all());
     }
 
     List<Guest> guestsOf(String node) {
-        var guests = new ArrayList<Guest>();
-        for (var type : GuestType.values()) {
-            var sample = type.path(node, 0);
-            for (var entry : children(tree, sample.substring(0, sample.lastIndexOf('/')))) {
-                var name = entry.name();
-                if (CONFIG.matcher(name).matches()) {
-                    guests.add(new Guest(Long.parseLong(name, 0, name.indexOf('.'), 10), type, node, modified(entry)));
-                }
-            }
-        }
-        return guests;
+        return describe(ClusterView.of(tree).guests().on(node));
+    }
+
+    private static List<Guest> describe(List<GuestEntry> files) {
+        return files.stream()
+                .filter(file -> file.id() <= MAX_ID)
+                .map(file -> new Guest(
+                        file.id(),
+                        file.type(),
+                        file.node(),
+                        Integer.toUnsignedLong(file.file().mtimeSeconds())))
+                .toList();
     }
 
     /** Returns whether a guest is still on its node. */

@@ -9,6 +9,7 @@ import org.quorate.events.Occurrence;
 import org.quorate.events.Severity;
 import org.quorate.input.Excerpt;
 import org.quorate.pve.formats.JobsConfig;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.tree.Author;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -38,7 +39,7 @@ public final class Outcomes {
      */
     public void manual(long guest, String job, String target, Optional<String> error)
             throws TreeException, InterruptedException {
-        var jobs = JobsConfig.parse(tree.contentOrEmpty(JobsConfig.FILE)).jobs().stream()
+        var jobs = ClusterView.of(tree).jobs().jobs().stream()
                 .filter(each -> each.target().equals(target))
                 .map(JobsConfig.Job::id)
                 .collect(Collectors.toSet());

@@ -129,24 +129,13 @@ public final class BackupJobService implements BackupSchedule, HealthCheck, JobH
 
     @Override
     public boolean awaitsStart(long guest) {
-        try {
-            return !boot.record().isSettled(guest)
-                    && host.files()
-                            .find(guest)
-                            .filter(file -> file.isSet("onboot"))
-                            .isPresent();
-        } catch (GuestException _) {
-            return false; // The backup reports that the file cannot be read.
-        }
+        return !boot.record().isSettled(guest)
+                && host.files().find(guest).filter(file -> file.isSet("onboot")).isPresent();
     }
 
     @Override
     public boolean isMigrating(long guest) {
-        try {
-            return host.files().find(guest).filter(GuestBackup::isMigrating).isPresent();
-        } catch (GuestException _) {
-            return false; // The backup reports that the file cannot be read.
-        }
+        return host.files().find(guest).filter(GuestBackup::isMigrating).isPresent();
     }
 
     @Override

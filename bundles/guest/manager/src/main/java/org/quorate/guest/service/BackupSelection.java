@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.quorate.access.Caller;
-import org.quorate.access.UserConfig;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 
@@ -38,7 +37,7 @@ final class BackupSelection {
         }
         LongPredicate selected = id -> !excluded.contains(Long.toString(id));
         if (!pool.isEmpty()) {
-            var members = UserConfig.parse(files.bytes("user.cfg")).pools().get(pool);
+            var members = files.view().pools().byName().get(pool);
             if (members == null) {
                 throw parameters.invalid("pool '" + pool + "' does not exist");
             }

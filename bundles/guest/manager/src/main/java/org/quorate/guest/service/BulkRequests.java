@@ -17,7 +17,6 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.order.Startup;
 import org.quorate.guest.order.StartupOrder;
 import org.quorate.ha.HighAvailability;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Values;
 import org.quorate.support.Overlapping;
 import org.quorate.tasks.Cancellation;
@@ -259,9 +258,7 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
     }
 
     private int maxWorkers() throws GuestException {
-        var configured = DatacenterConfig.parse(host.files().bytes(DatacenterConfig.FILE))
-                .options()
-                .getOrDefault("max_workers", "");
+        var configured = host.files().view().datacenter().options().getOrDefault("max_workers", "");
         return configured.matches("[1-9][0-9]{0,8}")
                 ? Integer.parseInt(configured)
                 : Math.clamp(Runtime.getRuntime().availableProcessors() - 1L, 1, MAX_DEFAULT_WORKERS);

@@ -10,7 +10,6 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestEditor;
-import org.quorate.pve.formats.StorageConfig;
 
 /** Performs one request to copy a stopped guest or a template. The constructor checks the request. */
 final class Cloning {
@@ -88,8 +87,7 @@ final class Cloning {
     }
 
     private void requireOnTarget(GuestDisk disk) throws GuestException {
-        var definition =
-                StorageConfig.parse(host.files().bytes(StorageConfig.FILE)).find(storageOf(disk));
+        var definition = host.files().view().storages().find(storageOf(disk));
         if (target.isPresent()
                 && definition
                         .filter(found -> found.isShared() && found.isOn(target.get()))

@@ -11,7 +11,6 @@ import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.GuestDisk;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
@@ -103,7 +102,7 @@ final class Destruction {
     /** Lists the volumes to delete. Fails before anything is deleted if one of their storages is unavailable. */
     private Set<String> ownedVolumes(GuestFile file, Consumer<String> log) throws GuestException, InterruptedException {
         var volumes = new TreeSet<String>();
-        var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
+        var storages = host.files().view().storages();
         try {
             for (var disk : Disks.all(file.config())) {
                 if (Disks.isOwned(guest, disk)

@@ -8,6 +8,7 @@ import org.quorate.guest.GuestException.Kind;
 import org.quorate.pve.formats.FormatProblem;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestEditor;
+import org.quorate.pve.view.GuestEntry;
 
 /** The configuration of a guest, as it was read from a node's directory. */
 final class GuestFile {
@@ -21,6 +22,14 @@ final class GuestFile {
         this.node = node;
         this.content = content;
         config = GuestConfig.parse(path(), guest.type(), content);
+    }
+
+    /** Shares the configuration that the index has parsed. */
+    GuestFile(GuestEntry entry) {
+        guest = new GuestId(entry.type(), entry.id());
+        node = entry.node();
+        content = entry.file().content();
+        config = entry.config();
     }
 
     GuestId guest() {
@@ -70,8 +79,15 @@ final class GuestFile {
 
     /** Returns whether the file only reserves the ID and the volumes of an incomplete guest. */
     boolean isClaim() {
-        return settings().getOrDefault("lock", "").matches("create|clone")
-                && settings().keySet().stream().allMatch(key -> key.matches("lock|unused[0-9]+"));
+        return isClaim(config);
+    }
+
+    static boolean isClaim(GuestConfig config) {
+        return config.current()
+                        .text("lock")
+                        .filter(lock -> lock.matches("create|clone"))
+                        .isPresent()
+                && config.current().values().keySet().stream().allMatch(key -> key.matches("lock|unused[0-9]+"));
     }
 
     /** Refuses a file with a line that has no effect, because the guest would run differently than the file says. */

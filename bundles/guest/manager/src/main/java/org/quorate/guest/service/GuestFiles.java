@@ -2,20 +2,18 @@ package org.quorate.guest.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.jobs.ProgressStore;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestEditor;
-import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
@@ -29,27 +27,21 @@ import org.quorate.tree.TreeException;
  * @param node the name of this node
  */
 record GuestFiles(ClusterTree tree, String node) {
-    private static final Pattern NAME = Pattern.compile("[1-9][0-9]{0,8}\\.conf");
+    private static final long MAX_ID = 999_999_999;
+
+    /** Returns the current parsed configuration of the cluster. */
+    ClusterView view() {
+        return ClusterView.of(tree);
+    }
 
     /** Finds a guest on any node, in this node's replica. */
-    Optional<GuestFile> find(long id) throws GuestException {
-        for (var owner : nodes()) {
-            for (var type : GuestType.values()) {
-                var file = read(new GuestId(type, id), owner);
-                if (file.isPresent()) {
-                    return file;
-                }
-            }
-        }
-        return Optional.empty();
+    Optional<GuestFile> find(long id) {
+        return view().guests().find(id).map(GuestFile::new);
     }
 
     /** Reads a guest of any node. */
     GuestFile anywhere(GuestId guest) throws GuestException {
-        // A search can miss a file that is being renamed.
-        var found = find(guest.id());
-        var file = (found.isPresent() ? found : find(guest.id()))
-                .orElseThrow(() -> new GuestException(Kind.NOT_FOUND, guest + " does not exist"));
+        var file = find(guest.id()).orElseThrow(() -> new GuestException(Kind.NOT_FOUND, guest + " does not exist"));
         if (!file.guest().equals(guest)) {
             throw new GuestException(Kind.NOT_FOUND, guest + " does not exist; this ID belongs to " + file.guest());
         }
@@ -85,24 +77,19 @@ record GuestFiles(ClusterTree tree, String node) {
 
     /** Lists the guests of a node by ascending ID. */
     List<GuestId> list(String owner) {
-        var guests = new ArrayList<GuestId>();
-        for (var type : GuestType.values()) {
-            var sample = type.path(owner, 0);
-            children(sample.substring(0, sample.lastIndexOf('/')))
-                    .filter(NAME.asMatchPredicate())
-                    .forEach(name -> guests.add(new GuestId(type, Long.parseLong(name.replace(".conf", "")))));
-        }
-        guests.sort(Comparator.comparingLong(GuestId::id));
-        return guests;
+        return entries(owner)
+                .map(entry -> new GuestId(entry.type(), entry.id()))
+                .toList();
+    }
+
+    /** Returns the files of a node's guests by ascending ID, without parsing them. */
+    Stream<GuestEntry> entries(String owner) {
+        return view().guests().on(owner).stream().filter(entry -> entry.id() <= MAX_ID);
     }
 
     /** Reads all guests of a node. */
-    List<GuestFile> readAll(String owner) throws GuestException {
-        var files = new ArrayList<GuestFile>();
-        for (var guest : list(owner)) {
-            read(guest, owner).ifPresent(files::add);
-        }
-        return files;
+    List<GuestFile> readAll(String owner) {
+        return entries(owner).map(GuestFile::new).toList();
     }
 
     /** Lists the nodes that have a directory, beginning with this one. */
@@ -118,12 +105,12 @@ record GuestFiles(ClusterTree tree, String node) {
         }
     }
 
-    Optional<GuestFile> read(GuestId guest, String owner) throws GuestException {
-        return content(guest.type().path(owner, guest.id())).map(content -> new GuestFile(guest, owner, content));
+    Optional<GuestFile> read(GuestId guest, String owner) {
+        return view().guests().find(guest.type(), owner, guest.id()).map(GuestFile::new);
     }
 
-    DatacenterConfig datacenter() throws GuestException {
-        return DatacenterConfig.parse(bytes(DatacenterConfig.FILE));
+    DatacenterConfig datacenter() {
+        return view().datacenter();
     }
 
     /** Reads any file; a missing one is empty. */

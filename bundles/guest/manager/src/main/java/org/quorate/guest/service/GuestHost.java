@@ -2,6 +2,7 @@ package org.quorate.guest.service;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -88,6 +89,13 @@ record GuestHost(
     Optional<GuestActivity> activity(GuestId guest) throws GuestException, InterruptedException {
         var own = runtime(guest.type()).activity(guest.id());
         return own.isPresent() ? own : proxmox.activity(guest);
+    }
+
+    /** Lists the guests of a type for which {@link #activity} may find a process. */
+    Set<Long> mayRun(GuestType type) throws GuestException, InterruptedException {
+        var guests = new HashSet<>(runtime(type).running());
+        guests.addAll(proxmox.mayRun(type));
+        return guests;
     }
 
     /** Records the event {@code guest.NAME}, with the user who is bound to this thread. */

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.quorate.health.Finding;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
+import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.DiskImages;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.storage.BackupArchives;
@@ -120,6 +122,11 @@ public final class GuestManager implements Guests, HealthCheck {
     @Override
     public Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException {
         return host.runtime(GuestId.of(type, id).type()).activity(id);
+    }
+
+    @Override
+    public Optional<Set<Long>> mayRun(String type) throws GuestException, InterruptedException {
+        return Optional.of(host.mayRun(GuestType.of(type)));
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.guest.GuestActivity;
 import org.quorate.pve.formats.GuestSize;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.status.ClusterStatus;
 
 /** Publishes the state of guests in the columns of Proxmox VE's status daemon. Not thread safe. */
@@ -24,30 +25,65 @@ final class GuestMeasurements {
     private static final String UNKNOWN = "U";
     private static final Duration MIN_CPU_INTERVAL = Duration.ofSeconds(1);
 
+    /** All nodes, including those with pmxcfs, forget a measurement after five minutes. */
+    private static final Duration RENEWAL = Duration.ofMinutes(4);
+
     /** The columns for host memory and pressure stalls, which are not measured. */
     private static final String SUFFIX = ":U".repeat(7);
 
     private record Sample(long pid, Instant time, long cpuNanos, double busyCpus) {}
 
+    /**
+     * What is known about a stopped guest.
+     *
+     * @param period counts the {@link #RENEWAL}s
+     * @param measurement the cluster's measurement after this node has published it, or left it to another program
+     */
+    private record Stopped(GuestEntry file, long period, Optional<String> measurement) {}
+
     private final Supplier<Optional<ClusterStatus>> status;
     private final InstantSource clock;
     private final Map<GuestId, Sample> samples = new HashMap<>();
+    private final Set<GuestId> sampled = new HashSet<>();
+    private Map<Long, Stopped> stopped = new HashMap<>();
+    private Map<Long, Stopped> stoppedBefore = Map.of();
+    private Optional<Integer> membership = Optional.empty();
 
     GuestMeasurements(Supplier<Optional<ClusterStatus>> status, InstantSource clock) {
         this.status = status;
         this.clock = clock;
     }
 
-    /** Returns the measurements of all nodes. */
-    Map<String, String> published() {
-        return status.get()
-                .<Map<String, String>>map(ClusterStatus::measurements)
-                .orElse(Map.of());
+    /** Begins a round over all guests. A node that has joined knows no measurements, so all are published again after a membership change. */
+    void beginRound() {
+        var current = status.get().map(ClusterStatus::version);
+        stoppedBefore = current.equals(membership) ? stopped : Map.of();
+        stopped = new HashMap<>();
+        membership = current;
+        sampled.clear();
     }
 
-    /** Forgets the guests that are not listed. */
-    void retain(List<GuestId> guests) {
-        samples.keySet().retainAll(Set.copyOf(guests));
+    /** Forgets the guests that the round did not include. */
+    void endRound() {
+        samples.keySet().retainAll(sampled);
+        stoppedBefore = Map.of();
+    }
+
+    /** Publishes a stopped guest only if its file or its measurement has changed, or if the measurement is about to expire. */
+    void keepStopped(GuestEntry file) {
+        // The ID spreads the renewals over the period.
+        long period = (clock.instant().getEpochSecond() + file.id()) / RENEWAL.toSeconds();
+        var known = new Stopped(file, period, present(file.id()));
+        if (!known.equals(stoppedBefore.get(file.id()))) {
+            publish(new GuestFile(file), Optional.empty(), false);
+            known = new Stopped(file, period, present(file.id()));
+        }
+        stopped.put(file.id(), known);
+    }
+
+    private Optional<String> present(long id) {
+        return status.get()
+                .flatMap(service -> service.measurement(NAME + id).or(() -> service.measurement(OLD_NAME + id)));
     }
 
     /**
@@ -55,10 +91,9 @@ final class GuestMeasurements {
      *
      * @param foreign whether Proxmox VE runs the guest
      */
-    void publish(GuestFile file, Optional<GuestActivity> activity, boolean foreign, Map<String, String> published) {
+    void publish(GuestFile file, Optional<GuestActivity> activity, boolean foreign) {
         long id = file.guest().id();
-        var present = published.getOrDefault(NAME + id, published.getOrDefault(OLD_NAME + id, SUFFIX));
-        if (activity.isPresent() || present.endsWith(SUFFIX)) {
+        if (activity.isPresent() || present(id).orElse(SUFFIX).endsWith(SUFFIX)) {
             var value = (columns(file, activity, foreign) + SUFFIX + "\0").getBytes(UTF_8);
             status.get().ifPresent(service -> service.put("rrd/" + NAME + id, value));
         }
@@ -110,6 +145,7 @@ final class GuestMeasurements {
             sample = new Sample(process.pid(), now, used, busy);
         }
         samples.put(guest, sample);
+        sampled.add(guest);
         return String.format(Locale.ROOT, "%.5f", sample.busyCpus / cpus);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.guest.service;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestException;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.support.Overlapping;
 
 /** Polls the runtimes: publishes measurements, cleans up after guests that have exited, and collects findings. One thread polls. */
@@ -52,7 +55,7 @@ final class GuestMonitor {
             running.remove(guest);
             var activity = host.runtime(guest.type()).activity(guest.id());
             GuestClaims.restore(host, activity.isPresent() ? List.of(guest) : List.of());
-            observe(guest, activity, host.active().guests(), measurements.published());
+            observe(guest, activity, host.active().guests());
         } catch (GuestException e) {
             LOG.log(Level.DEBUG, "cannot poll {0}: {1}", guest, e.getMessage()); // the next round reports it
         } catch (InterruptedException _) {
@@ -63,7 +66,8 @@ final class GuestMonitor {
     void pollAll() {
         var found = new ArrayList<Finding>();
         var newStrays = new HashSet<GuestId>();
-        var local = host.files().list(host.files().node());
+        var local = host.files().entries(host.files().node()).toList();
+        measurements.beginRound();
         for (var type : GuestType.values()) {
             try {
                 poll(type, local.stream().filter(guest -> guest.type() == type).toList(), found, newStrays);
@@ -78,21 +82,20 @@ final class GuestMonitor {
             }
         }
         GuestClaims.dropUnused(host);
-        measurements.retain(local);
+        measurements.endRound();
         found.addAll(failedCleanups.values());
         strays = newStrays;
         findings = List.copyOf(found);
     }
 
-    private void poll(GuestType type, List<GuestId> local, List<Finding> found, Set<GuestId> newStrays)
+    private void poll(GuestType type, List<GuestEntry> local, List<Finding> found, Set<GuestId> newStrays)
             throws GuestException, InterruptedException {
         // Each guest that this node has started or received has a record, so a node without guests calls no runtime.
-        var recorded = host.active().guests();
-        var guests = new HashSet<>(local);
-        Stream.concat(recorded.stream(), running.stream())
+        var recorded = Set.copyOf(host.active().guests());
+        var guests = Stream.concat(recorded.stream(), running.stream())
                 .filter(guest -> guest.type() == type)
-                .forEach(guests::add);
-        if (guests.isEmpty()) {
+                .collect(Collectors.toCollection(HashSet::new));
+        if (guests.isEmpty() && local.isEmpty()) {
             return;
         }
         var runtime = host.runtime(type);
@@ -100,38 +103,32 @@ final class GuestMonitor {
             runtime.unavailable()
                     .ifPresent(problem -> found.add(Finding.ofNode(
                             Severity.WARNING,
-                            "this node cannot run " + local.getFirst()
+                            "this node cannot run "
+                                    + new GuestId(type, local.getFirst().id())
                                     + (local.size() > 1 ? " and " + (local.size() - 1) + " more" : ""),
                             problem)));
         }
         var processes = runtime.running();
         processes.forEach(id -> guests.add(new GuestId(type, id)));
+        host.proxmox().mayRun(type).forEach(id -> guests.add(new GuestId(type, id)));
         GuestClaims.restore(
                 host,
                 recorded.stream()
                         .filter(guest -> guest.type() == type && processes.contains(guest.id()))
                         .toList());
-        var published = measurements.published();
-        var ordered = List.copyOf(guests);
-        var activities = Overlapping.map(
-                ordered,
-                guest -> processes.contains(guest.id()) ? activity(runtime, guest) : Optional.<GuestActivity>empty());
-        for (int i = 0; i < ordered.size(); i++) {
-            var guest = ordered.get(i);
+        var active =
+                guests.stream().filter(guest -> processes.contains(guest.id())).toList();
+        var activities = Overlapping.map(active, guest -> activity(runtime, guest));
+        for (int i = 0; i < active.size(); i++) {
+            var guest = active.get(i);
             var activity = activities.get(i);
-            var file = observe(guest, activity, recorded, published);
+            var file = observe(guest, activity, recorded);
             if (file.isPresent() && activity.isPresent()) {
                 halted.observe(file.get(), activity.get()).ifPresent(found::add);
             }
-            if (file.filter(GuestFile::isClaim).isPresent() && isAbandoned(guest)) {
-                found.add(Finding.ofNode(
-                        Severity.WARNING,
-                        guest + " is incomplete, because its creation was interrupted",
-                        "run " + guest.command("destroy", "--skiplock 1") + " on this node, and create it again"));
-            }
             // During a migration, both nodes have a process for a moment. Only a process that stays is reported.
             if (activity.isPresent()
-                    && !local.contains(guest)
+                    && file.isEmpty()
                     && !host.files().mayReturn(guest)
                     && !host.reservations().isHeld(guest)) {
                 newStrays.add(guest);
@@ -139,6 +136,26 @@ final class GuestMonitor {
                     found.add(stray(guest));
                 }
             }
+        }
+        for (var guest : guests) {
+            if (!processes.contains(guest.id())) {
+                observe(guest, Optional.empty(), recorded);
+            }
+        }
+        local.forEach(entry -> pollIdle(entry, guests, found));
+    }
+
+    /** A guest that is not among the observed ones is stopped, which takes no call, file or thread to confirm. */
+    private void pollIdle(GuestEntry entry, Set<GuestId> observed, List<Finding> found) {
+        var guest = new GuestId(entry.type(), entry.id());
+        if (!observed.contains(guest)) {
+            measurements.keepStopped(entry);
+        }
+        if (GuestFile.isClaim(entry.config()) && isAbandoned(guest)) {
+            found.add(Finding.ofNode(
+                    Severity.WARNING,
+                    guest + " is incomplete, because its creation was interrupted",
+                    "run " + guest.command("destroy", "--skiplock 1") + " on this node, and create it again"));
         }
     }
 
@@ -152,7 +169,7 @@ final class GuestMonitor {
         }
     }
 
-    private Finding stray(GuestId guest) throws GuestException {
+    private Finding stray(GuestId guest) {
         var file = host.files().find(guest.id());
         var locked = file.isPresent() && file.get().settings().containsKey("lock");
         return Finding.ofNode(
@@ -164,7 +181,7 @@ final class GuestMonitor {
     }
 
     /** Reads the file again, because the creation may just have ended. Proxmox VE creates its guests without a reservation. */
-    private boolean isAbandoned(GuestId guest) throws GuestException {
+    private boolean isAbandoned(GuestId guest) {
         return !host.proxmox().startsGuests()
                 && !host.reservations().isHeld(guest)
                 && host.files()
@@ -174,8 +191,7 @@ final class GuestMonitor {
     }
 
     /** Returns the guest's file, if it belongs to this node. */
-    private Optional<GuestFile> observe(
-            GuestId guest, Optional<GuestActivity> activity, List<GuestId> recorded, Map<String, String> published)
+    private Optional<GuestFile> observe(GuestId guest, Optional<GuestActivity> activity, Collection<GuestId> recorded)
             throws GuestException {
         if (activity.isPresent()) {
             running.add(guest);
@@ -189,8 +205,7 @@ final class GuestMonitor {
             measurements.publish(
                     file.get(),
                     activity,
-                    activity.isEmpty() && host.proxmox().activity(guest).isPresent(),
-                    published);
+                    activity.isEmpty() && host.proxmox().activity(guest).isPresent());
         }
         return file;
     }

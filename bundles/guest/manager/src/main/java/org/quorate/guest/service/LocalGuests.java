@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ import org.quorate.health.Finding;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
+import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.status.ClusterStatus;
 import org.quorate.storage.StorageException;
@@ -134,9 +136,8 @@ public final class LocalGuests implements GuestControl {
     @Override
     public GuestHandle acquire(long id, String operation, Duration timeout)
             throws GuestException, InterruptedException {
-        var file = host.files().find(id);
-        // A search can miss a file that is being renamed.
-        var guest = (file.isPresent() ? file : host.files().find(id))
+        var guest = host.files()
+                .find(id)
                 .orElseThrow(() -> new GuestException(Kind.NOT_FOUND, "guest " + id + " does not exist"))
                 .guest();
         return host.reserve(guest, operation, timeout);
@@ -150,6 +151,11 @@ public final class LocalGuests implements GuestControl {
     @Override
     public Optional<GuestActivity> activity(String type, long id) throws GuestException, InterruptedException {
         return host.activity(GuestId.of(type, id));
+    }
+
+    @Override
+    public Optional<Set<Long>> mayRun(String type) throws GuestException, InterruptedException {
+        return Optional.of(host.mayRun(GuestType.of(type)));
     }
 
     @Override

@@ -22,7 +22,6 @@ import org.quorate.tree.TreeException;
 
 /** Maintains what other files say about a guest: pool, ACL entries, HA and replication. */
 record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supplier<Optional<HighAvailability>> ha) {
-    private static final String HA_RESOURCES = "ha/resources.cfg";
 
     void requirePool(GuestId guest, String pool) throws GuestException {
         if (!requireAccounts(guest).present().pools().containsKey(pool)) {
@@ -84,9 +83,8 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
     }
 
     /** Reads the guest's HA entry from the file, which also works while the HA bundle is stopped. */
-    Optional<Section> haEntry(GuestId guest) throws GuestException {
-        return SectionFile.parse(HA_RESOURCES, SectionSyntax.HA, files.bytes(HA_RESOURCES))
-                .find(guest.haId());
+    Optional<Section> haEntry(GuestId guest) {
+        return files.view().haResources().find(guest.haId());
     }
 
     boolean isHaManaged(GuestId guest) throws GuestException {
@@ -116,7 +114,7 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
     }
 
     List<String> replicationJobs(GuestId guest) throws GuestException {
-        return ReplicationConfig.parse(files.bytes(ReplicationConfig.FILE)).jobs().stream()
+        return files.view().replication().jobs().stream()
                 .filter(job -> job.guest() == guest.id())
                 .map(ReplicationConfig.Job::id)
                 .toList();

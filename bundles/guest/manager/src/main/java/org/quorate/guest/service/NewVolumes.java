@@ -13,7 +13,6 @@ import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.guest.GuestSpec;
 import org.quorate.pve.formats.GuestDisk;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
@@ -101,7 +100,9 @@ final class NewVolumes {
     /** Checks that a storage takes the disks of this type of guest. */
     void requireStorage(GuestDisk disk, String id) throws GuestException {
         var content = guest.isVm() ? "images" : "rootdir";
-        var storage = StorageConfig.parse(host.files().bytes(StorageConfig.FILE))
+        var storage = host.files()
+                .view()
+                .storages()
                 .find(id)
                 .orElseThrow(() -> invalid(disk, "storage '" + id + "' does not exist; see storage.cfg"));
         if (!storage.content().contains(content)) {
@@ -216,7 +217,9 @@ final class NewVolumes {
 
     /** Returns a format if the storage holds files, and so offers a choice. */
     Optional<String> formatOn(String storage, String format) throws GuestException {
-        return StorageConfig.parse(host.files().bytes(StorageConfig.FILE))
+        return host.files()
+                .view()
+                .storages()
                 .find(storage)
                 .filter(found -> found.path().isPresent())
                 .map(_ -> format);

@@ -13,7 +13,6 @@ import org.quorate.access.Caller;
 import org.quorate.access.Pool;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestEditor;
 import org.quorate.pve.formats.SectionFile;
@@ -253,14 +252,15 @@ record Privileges(Caller caller, GuestId guest, Optional<String> pool, GuestFile
 
     /** Applies {@code registered-tags} and {@code user-tag-access} of datacenter.cfg to the tags that are added or removed. */
     private void requireTags(List<String> values) throws GuestException {
-        var options = DatacenterConfig.parse(files.bytes(DatacenterConfig.FILE)).options();
+        var options = files.datacenter().options();
         var access = options.getOrDefault("user-tag-access", "");
         var mode = Settings.values(access, "user-allow").stream().findFirst().orElse("free");
         var allowed = new HashSet<>(Values.list(String.join(";", Settings.values(access, "user-allow-list"))));
-        for (var node : mode.equals("existing") ? files.nodes() : List.<String>of()) {
-            for (var file : files.readAll(node)) {
-                allowed.addAll(Values.list(file.settings().getOrDefault("tags", "")));
-            }
+        if (mode.equals("existing")) {
+            files.view().guests().all().stream()
+                    .flatMap(guest -> guest.config().current().text("tags").stream())
+                    .distinct()
+                    .forEach(tags -> allowed.addAll(Values.list(tags)));
         }
         var registered = new HashSet<>(Values.list(options.getOrDefault("registered-tags", "")));
         var sets =

@@ -3,15 +3,21 @@ package org.quorate.guest.service;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.pve.formats.GuestType;
 
 /**
  * Detects what Proxmox VE's own programs do on this machine.
@@ -29,6 +35,22 @@ record ProxmoxHost(Path root) {
         // After a crash the file remains, and another process can have the PID.
         return running(
                 pid.matches("[0-9]{1,9}") && read("proc/" + pid + "/cmdline").contains("\0-id\0" + id + "\0"), pid);
+    }
+
+    /** Lists the guests that have a PID file or a control group of Proxmox VE. */
+    Set<Long> mayRun(GuestType type) throws GuestException {
+        var directory = root.resolve(type == GuestType.QEMU ? "run/qemu-server" : "sys/fs/cgroup/lxc");
+        var name = Pattern.compile(type == GuestType.QEMU ? "([0-9]{1,9})\\.pid" : "([0-9]{1,9})");
+        try (var files = Files.list(directory)) {
+            return files.map(file -> name.matcher(String.valueOf(file.getFileName())))
+                    .filter(Matcher::matches)
+                    .map(found -> Long.valueOf(found.group(1)))
+                    .collect(Collectors.toSet());
+        } catch (NoSuchFileException _) {
+            return Set.of();
+        } catch (IOException | UncheckedIOException e) {
+            throw new GuestException(Kind.FAILED, "cannot read " + directory + " to check which guests run: " + e, e);
+        }
     }
 
     private static Optional<GuestActivity> running(boolean running, String pid) {

@@ -6,8 +6,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.guest.GuestException;
 import org.quorate.ha.HighAvailability;
-import org.quorate.pve.formats.ReplicationConfig;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.tree.AbsentNode;
 
 /** Keeps guests from starting from an outdated copy of the cluster file system, in which they may not have moved to another node yet. */
@@ -48,7 +46,7 @@ record StaleCopyGuard(GuestHost host, Supplier<Optional<HighAvailability>> ha) {
 
     /** Another node needs the guest's data: shared disks, a replica or a backup. A migration would show in this node's copy. */
     private boolean couldRunElsewhere(GuestFile file) throws GuestException {
-        var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
+        var storages = host.files().view().storages();
         var disks = Disks.live(file.config()).stream()
                 .filter(disk -> !disk.isEmpty() && !disk.isCdrom() && !disk.isUnused())
                 .toList();
@@ -57,7 +55,7 @@ record StaleCopyGuard(GuestHost host, Supplier<Optional<HighAvailability>> ha) {
                         .anyMatch(storage ->
                                 storage.isShared() && storage.content().contains("backup"))
                 || disks.stream().anyMatch(disk -> disk.volumeId().isEmpty() || Disks.isShared(disk, storages))
-                || ReplicationConfig.parse(host.files().bytes(ReplicationConfig.FILE)).jobs().stream()
+                || host.files().view().replication().jobs().stream()
                         .anyMatch(job -> job.guest() == file.guest().id());
     }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.guest.GuestException;
 import org.quorate.pve.formats.GuestDisk;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 
 /**
@@ -48,7 +47,7 @@ final class StorageCheck {
                 || disk.isUnused()
                 || (disk.isCdrom() && disk.volume().startsWith("/dev/")));
         if (!file.node().equals(host.files().node())) {
-            var storages = StorageConfig.parse(host.files().bytes(StorageConfig.FILE));
+            var storages = host.files().view().storages();
             disks.removeIf(disk -> !Disks.isShared(disk, storages));
         }
         return disks;

@@ -52,9 +52,8 @@ final class StrayGuests {
         scheduled.set(false);
         try {
             var guests = new HashSet<>(host.active().guests());
-            if (!guests.isEmpty()) {
-                host.files().list(host.files().node()).forEach(guests::remove);
-            }
+            guests.removeIf(guest ->
+                    host.files().tree().has(guest.type().path(host.files().node(), guest.id())));
             for (var guest : guests) {
                 if (host.files().mayReturn(guest)) {
                     checkAfter(REPLAY_POLL_MILLIS); // the replay can end as a conflict, which changes no guest's file

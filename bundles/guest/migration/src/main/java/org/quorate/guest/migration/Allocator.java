@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.guest.GuestException;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 
@@ -101,7 +100,8 @@ final class Allocator {
 
     private static VolumeId id(Services services, String storage, long guest, String name, String format)
             throws GuestException {
-        boolean files = StorageConfig.parse(services.read(StorageConfig.FILE))
+        boolean files = services.view()
+                .storages()
                 .find(storage)
                 .flatMap(definition -> definition.path())
                 .isPresent();

@@ -30,7 +30,6 @@ import org.quorate.node.demand.Subsystem;
 import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.peer.Peers;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.spi.guest.GuestRuntime;
 import org.quorate.spi.guest.LiveMigration;
 import org.quorate.spi.guest.Replicas;
@@ -108,14 +107,14 @@ public final class MigrationService implements Migrations, PeerService {
     @Override
     public void migrate(String type, long id, String target, Map<String, String> parameters, Consumer<String> log)
             throws GuestException, InterruptedException {
-        var defaults = DatacenterConfig.parse(services.read(DatacenterConfig.FILE));
+        var defaults = services.view().datacenter();
         migrator.migrate(Request.parse(type, id, target, parameters, defaults), log);
     }
 
     @Override
     public void relocate(String type, long id, String target, Duration timeout, Consumer<String> log)
             throws GuestException, InterruptedException {
-        var defaults = DatacenterConfig.parse(services.read(DatacenterConfig.FILE));
+        var defaults = services.view().datacenter();
         var parameters = Map.of("timeout", Long.toString(timeout.toSeconds()));
         migrator.migrate(Request.parse(type, id, target, parameters, defaults).stopping(), log);
     }

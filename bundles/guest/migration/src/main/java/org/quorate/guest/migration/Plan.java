@@ -20,8 +20,6 @@ import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
-import org.quorate.pve.formats.ReplicationConfig;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
@@ -146,7 +144,8 @@ final class Plan {
             fixed.addAll(GuestDisk.all(request.type(), snapshot.values()));
         }
         var fixedIds = fixed.stream().map(GuestDisk::volume).toList();
-        boolean hasJob = ReplicationConfig.parse(services.read(ReplicationConfig.FILE))
+        boolean hasJob = services.view()
+                .replication()
                 .find(request.guest(), request.target())
                 .isPresent();
         for (var disk : current) {
@@ -315,9 +314,7 @@ final class Plan {
 
     private void checkStorage(GuestDisk disk, String storage) throws GuestException {
         var content = request.type() == GuestType.QEMU ? "images" : "rootdir";
-        var found = StorageConfig.parse(services.read(StorageConfig.FILE))
-                .find(storage)
-                .filter(definition -> definition.isOn(request.target()));
+        var found = services.view().storages().find(storage).filter(definition -> definition.isOn(request.target()));
         if (found.isEmpty()) {
             throw refusal(
                     disk,

@@ -9,6 +9,7 @@ import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeHome;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.spi.guest.LiveMigration;
 import org.quorate.spi.guest.Replicas;
 import org.quorate.storage.Volumes;
@@ -33,6 +34,11 @@ record Services(
                         GuestException.Kind.UNSUPPORTED,
                         "node " + self + " has no plugin for the live migration of " + type.id()
                                 + " guests; migrate the guest while it is stopped"));
+    }
+
+    /** Returns the current parsed configuration of the cluster. */
+    ClusterView view() {
+        return ClusterView.of(tree);
     }
 
     /** Reads a file of the cluster file system; a missing file is empty. */

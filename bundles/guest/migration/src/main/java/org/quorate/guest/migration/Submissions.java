@@ -8,19 +8,15 @@ import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
 import org.quorate.ha.HighAvailability;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.GuestType;
-import org.quorate.pve.formats.SectionFile;
-import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.tasks.Tasks;
 
 /** Checks an operator's request, and starts the task that migrates the guest or passes the request to HA. */
 record Submissions(Services services, Migrator migrator, Tasks tasks, Supplier<Optional<HighAvailability>> ha) {
-    private static final String HA_RESOURCES = "ha/resources.cfg";
 
     String submit(Caller caller, String type, long id, String target, Map<String, String> parameters)
             throws GuestException, InterruptedException {
-        var defaults = DatacenterConfig.parse(services.read(DatacenterConfig.FILE));
+        var defaults = services.view().datacenter();
         var request = Request.parse(type, id, target, parameters, defaults);
         request.authorize(caller, parameters, defaults);
         Plan.checkNodes(services, request);
@@ -36,7 +32,8 @@ record Submissions(Services services, Migrator migrator, Tasks tasks, Supplier<O
     /** Reads the file, so that a guest stays managed while this node's HA bundle is stopped. */
     private boolean isManaged(Request request) throws GuestException {
         var id = request.type().haId(request.guest());
-        boolean configured = SectionFile.parse(HA_RESOURCES, SectionSyntax.HA, services.read(HA_RESOURCES))
+        boolean configured = services.view()
+                .haResources()
                 .find(id)
                 .filter(section -> !"ignored".equals(section.properties().get("state")))
                 .isPresent();

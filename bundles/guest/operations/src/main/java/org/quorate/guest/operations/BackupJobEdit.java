@@ -5,14 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.access.Caller;
-import org.quorate.access.UserConfig;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.edit.SchemaParameters;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.JobsConfig;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.Values;
 import org.quorate.spi.operation.OperationException;
 
@@ -83,7 +81,8 @@ record BackupJobEdit(ConfigFiles files, NodeDirectory nodes) {
         }
         if (before.filter(previous -> previous.target().equals(job.target())).isEmpty()
                 && !job.target().startsWith("/")
-                && StorageConfig.parse(files.read(StorageConfig.FILE))
+                && files.view()
+                        .storages()
                         .find(job.target())
                         .filter(storage -> storage.content().contains("backup"))
                         .isEmpty()) {
@@ -94,7 +93,7 @@ record BackupJobEdit(ConfigFiles files, NodeDirectory nodes) {
             errors.put("node", "node '" + node + "' does not exist; see 'pvecm nodes'");
         }
         var pool = changed.get("pool");
-        if (pool != null && !UserConfig.parse(files.read("user.cfg")).pools().containsKey(pool)) {
+        if (pool != null && !files.view().pools().byName().containsKey(pool)) {
             errors.put("pool", "pool '" + pool + "' does not exist");
         }
         // An operator must be able to disable a job that is invalid.

@@ -120,7 +120,7 @@ public final class BackupJobOperations implements OperationProvider {
     @Command(value = "backup-job list", view = "table")
     @Allowed("Sys.Audit")
     public List<Job> list() {
-        var config = JobsConfig.parse(files.read(JobsConfig.FILE));
+        var config = files.view().jobs();
         return config.jobs().stream().map(job -> Job.of(config, job)).toList();
     }
 
@@ -129,7 +129,7 @@ public final class BackupJobOperations implements OperationProvider {
     @Command("backup-job show {id}")
     @Allowed("Sys.Audit")
     public Job read(@Field("job ID") BackupJobId id) {
-        var config = JobsConfig.parse(files.read(JobsConfig.FILE));
+        var config = files.view().jobs();
         return Job.of(config, id.in(config));
     }
 

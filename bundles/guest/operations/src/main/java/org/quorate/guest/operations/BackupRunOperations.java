@@ -18,7 +18,6 @@ import org.quorate.inventory.Inventory;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.formats.FormatException;
-import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.JobsConfig;
@@ -135,9 +134,13 @@ public final class BackupRunOperations implements OperationProvider {
 
     private List<IncludedVolume> disks(Guest guest) {
         var type = GuestType.of(guest.type());
-        var path = type.path(guest.node(), guest.id());
+        var settings = files.view()
+                .guests()
+                .find(guest.id())
+                .map(file -> file.config().current().asText())
+                .orElse(Map.of());
         var disks = new ArrayList<IncludedVolume>();
-        new TreeMap<>(GuestConfig.parse(path, type, files.read(path)).current().asText()).forEach((key, value) -> {
+        settings.forEach((key, value) -> {
             if (GuestDisk.isDisk(type, key)) {
                 try {
                     var disk = GuestDisk.parse(key, value);
@@ -169,7 +172,7 @@ public final class BackupRunOperations implements OperationProvider {
     }
 
     private JobsConfig config() {
-        return JobsConfig.parse(files.read(JobsConfig.FILE));
+        return files.view().jobs();
     }
 
     static ProgramResult table(List<GuestState> result) {

@@ -14,9 +14,8 @@ import org.quorate.inventory.Inventory;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
-import org.quorate.pve.edit.ConfigFiles;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Values;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Name;
@@ -139,8 +138,7 @@ public final class BulkMigrationOperations implements OperationProvider {
         if (workers.count.isPresent() && workers.maxworkers.isPresent() && !workers.count.equals(workers.maxworkers)) {
             throw OperationException.invalid("maxworkers", "is the older name of max-workers; give only one");
         }
-        var options = DatacenterConfig.parse(new ConfigFiles(tree).read(DatacenterConfig.FILE))
-                .typedOptions();
+        var options = ClusterView.of(tree).datacenter().typedOptions();
         int configured = options.get("max_workers") instanceof Long value ? Math.clamp(value, 1, MAX_WORKERS) : 1;
         return workers.count.or(workers::maxworkers).orElse(configured);
     }

@@ -5,9 +5,11 @@ import static org.quorate.guest.operations.LocalGuest.RUNNING;
 import static org.quorate.guest.operations.LocalGuest.STOPPED;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.access.Caller;
 import org.quorate.guest.GuestActivity;
@@ -16,13 +18,12 @@ import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
-import org.quorate.pve.formats.SectionFile;
-import org.quorate.pve.formats.SectionSyntax;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationException.Kind;
 import org.quorate.support.Overlapping;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeException;
 
 /** Reads the guests of one type that this node owns. */
 record LocalGuests(
@@ -33,7 +34,6 @@ record LocalGuests(
         GuestServices services,
         GuestProcesses processes) {
     private static final String UNKNOWN = "unknown";
-    private static final String HA_RESOURCES = "ha/resources.cfg";
 
     LocalGuests(GuestType type, String node, Inventory inventory, ClusterTree tree, GuestServices services) {
         this(type, node, inventory, tree, services, new GuestProcesses(Path.of("/")));
@@ -44,20 +44,40 @@ record LocalGuests(
     }
 
     List<Guest> visibleTo(Caller caller) {
-        return inventory.guests(caller).stream()
-                .filter(guest -> guest.node().equals(node) && guest.type().equals(type.id()))
+        return inventory.guestsOn(node, caller).stream()
+                .filter(guest -> guest.type().equals(type.id()))
                 .toList();
     }
 
+    /** Queries only the guests that may have a process. */
     List<LocalGuest> list(Caller caller) throws InterruptedException {
-        return Overlapping.map(visibleTo(caller), this::observeIfPresent).stream()
-                .flatMap(Optional::stream)
-                .toList();
+        var guests = visibleTo(caller);
+        var files = ClusterView.of(tree).guests();
+        var mayRun = guests.isEmpty() ? Optional.<Set<Long>>empty() : mayRun();
+        var found = new TreeMap<Long, LocalGuest>();
+        var queried = new ArrayList<LocalGuest>();
+        for (var guest : guests) {
+            files.find(type, node, guest.id()).ifPresent(file -> {
+                var stopped = new LocalGuest(guest, file.config(), STOPPED, Map.of());
+                found.put(guest.id(), stopped);
+                if (mayRun.map(ids -> ids.contains(guest.id())).orElse(true)) {
+                    queried.add(stopped);
+                }
+            });
+        }
+        Overlapping.map(queried, local -> observe(local.guest(), local.config()))
+                .forEach(local -> found.put(local.guest().id(), local));
+        return List.copyOf(found.values());
     }
 
-    private Optional<LocalGuest> observeIfPresent(Guest guest) throws InterruptedException {
-        var config = find(guest.id());
-        return config.isEmpty() ? Optional.empty() : Optional.of(observe(guest, config.get()));
+    /** Returns empty if each guest has to be queried. */
+    private Optional<Set<Long>> mayRun() throws InterruptedException {
+        var service = services.findGuests();
+        try {
+            return service.isEmpty() ? Optional.empty() : service.get().mayRun(type.id());
+        } catch (GuestException _) {
+            return Optional.empty();
+        }
     }
 
     LocalGuest get(Target target) throws InterruptedException {
@@ -65,9 +85,9 @@ record LocalGuests(
     }
 
     GuestReplies.Status status(LocalGuest local) {
-        boolean managed = content(HA_RESOURCES)
-                .flatMap(content -> SectionFile.parse(HA_RESOURCES, SectionSyntax.HA, content)
-                        .find(type.haId(local.guest().id())))
+        boolean managed = ClusterView.of(tree)
+                .haResources()
+                .find(type.haId(local.guest().id()))
                 .isPresent();
         return new GuestReplies.Status(
                 local.summary(), new GuestReplies.Ha(managed, local.guest().haState()));
@@ -79,16 +99,7 @@ record LocalGuests(
     }
 
     private Optional<GuestConfig> find(long vmid) {
-        var path = type.path(node, vmid);
-        return content(path).map(content -> GuestConfig.parse(path, type, content));
-    }
-
-    private Optional<byte[]> content(String path) {
-        try {
-            return Optional.of(tree.content(path));
-        } catch (TreeException _) {
-            return Optional.empty();
-        }
+        return ClusterView.of(tree).guests().find(type, node, vmid).map(GuestEntry::config);
     }
 
     private OperationException missing(Target target) {

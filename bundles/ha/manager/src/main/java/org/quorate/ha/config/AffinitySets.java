@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.quorate.ha.config.Rules.NodeAffinity;
 import org.quorate.ha.config.Rules.ResourceAffinity;
 
@@ -29,10 +30,17 @@ public final class AffinitySets {
 
     private final Map<String, SortedSet<String>> consistent = new HashMap<>();
 
+    /** The positions of the rules that name each service. A group yields one rule for each of its services, so there can be thousands. */
+    private final Map<String, List<Integer>> nodeRules;
+
+    private final Map<String, List<Integer>> resourceRules;
+
     /** Derives the sets of the given services. Other names in the rules are ignored. */
     public AffinitySets(Rules rules, Set<String> services) {
         this.rules = rules;
         this.services = Set.copyOf(services);
+        nodeRules = positions(rules.nodes(), NodeAffinity::services);
+        resourceRules = positions(rules.resources(), ResourceAffinity::services);
         for (var rule : rules.resources()) {
             if (rule.together()) {
                 var set = new TreeSet<String>();
@@ -45,6 +53,26 @@ public final class AffinitySets {
                 set.forEach(other -> consistent.put(other, set));
             }
         });
+    }
+
+    private static <R> Map<String, List<Integer>> positions(List<R> all, Function<R, Set<String>> named) {
+        var positions = new HashMap<String, List<Integer>>();
+        for (int position = 0; position < all.size(); position++) {
+            for (var service : named.apply(all.get(position))) {
+                positions.computeIfAbsent(service, _ -> new ArrayList<>()).add(position);
+            }
+        }
+        return positions;
+    }
+
+    /** Returns the rules that name any of the services, in their order. */
+    private static <R> List<R> naming(List<R> all, Map<String, List<Integer>> positions, Set<String> some) {
+        if (positions.isEmpty()) {
+            return List.of();
+        }
+        var found = new TreeSet<Integer>();
+        some.forEach(service -> found.addAll(positions.getOrDefault(service, List.of())));
+        return found.stream().map(all::get).toList();
     }
 
     /** Returns the existing services of a rule. */
@@ -61,9 +89,8 @@ public final class AffinitySets {
 
     /** Returns the negative rules that name two members of a set. */
     List<ResourceAffinity> separating(Set<String> set) {
-        return rules.resources().stream()
-                .filter(rule -> !rule.together()
-                        && rule.services().stream().filter(set::contains).count() > 1)
+        return rulesOf(set, false).stream()
+                .filter(rule -> rule.services().stream().filter(set::contains).count() > 1)
                 .toList();
     }
 
@@ -78,9 +105,7 @@ public final class AffinitySets {
 
     /** Returns the node affinities that name any of the services, in the order of the files. */
     List<NodeAffinity> affinities(Set<String> set) {
-        return rules.nodes().stream()
-                .filter(rule -> !Collections.disjoint(rule.services(), set))
-                .toList();
+        return naming(rules.nodes(), nodeRules, set);
     }
 
     /** Returns the services that are placed and moved together with this one, and itself. */
@@ -125,12 +150,8 @@ public final class AffinitySets {
 
     /** Returns the positive or negative rules that name any of these services. */
     public List<ResourceAffinity> rulesOf(Set<String> some, boolean together) {
-        var found = new ArrayList<ResourceAffinity>();
-        for (var rule : rules.resources()) {
-            if (rule.together() == together && !Collections.disjoint(rule.services(), some)) {
-                found.add(rule);
-            }
-        }
+        var found = new ArrayList<>(naming(rules.resources(), resourceRules, some));
+        found.removeIf(rule -> rule.together() != together);
         return found;
     }
 

@@ -2,6 +2,8 @@ package org.quorate.ha.control;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,8 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.events.EventTypes;
 import org.quorate.ha.config.ResourceConfig;
@@ -48,6 +48,9 @@ final class LocalServices {
     /** Guarded by this. */
     private final Map<String, Known> services = new TreeMap<>();
 
+    /** When the stopped guests were last queried together. Guarded by this. */
+    private long queriedNanos;
+
     private static final class Known {
         LocalState state = LocalState.UNKNOWN;
 
@@ -81,6 +84,15 @@ final class LocalServices {
         boolean mayRun() {
             return call == Duty.START || state.mayRun();
         }
+
+        /** Returns whether this is a stopped guest whose state another probe with that result would not change. */
+        boolean isIdleGuest() {
+            return guest
+                    && call == null
+                    && state.condition() == Condition.STOPPED
+                    && state.failures() == 0
+                    && !state.refused();
+        }
     }
 
     /** Probes running services at the given interval. */
@@ -90,6 +102,7 @@ final class LocalServices {
         this.agents = ports.agents();
         this.host = ports.host();
         this.intervalNanos = interval.toNanos();
+        this.queriedNanos = host.nanos();
         this.guests = new LocalGuests(self, ports, this);
     }
 
@@ -125,10 +138,9 @@ final class LocalServices {
 
     /** Takes in the configured and the claimed services, and returns whether this node is responsible for any. */
     boolean track(Set<String> configured, Map<String, List<Claim>> claims) {
-        var located = Stream.concat(configured.stream(), claims.keySet().stream())
-                .filter(id ->
-                        agents.guests().location(id).isPresent()) // asks a plugin, so the watchdog's lock is not held
-                .collect(Collectors.toSet());
+        var ids = new HashSet<>(configured);
+        ids.addAll(claims.keySet());
+        var located = agents.guests().locations(ids).keySet(); // asks a plugin, so the watchdog's lock is not held
         return track(configured, located, claims);
     }
 
@@ -172,6 +184,7 @@ final class LocalServices {
         var ids = new TreeSet<>(resources.keySet());
         ids.addAll(claims.keySet());
         guests.retain(ids);
+        probeStoppedGuests();
         for (var id : ids) {
             var assignment = plan.services().get(id);
             var all = claims.getOrDefault(id, List.of());
@@ -184,6 +197,39 @@ final class LocalServices {
                 guests.serve(id, assignment, resources.get(id), sites.guests().get(id), all, gate);
             }
             host.sendHeartbeat(); // many claims can take longer than the timeout
+        }
+    }
+
+    /**
+     * Probes all stopped guests with one query, shortly before the first of them is due. A guest that the query does not confirm as stopped
+     * gets its own probe, so only probes whose result would change nothing are skipped.
+     */
+    private void probeStoppedGuests() {
+        long began = host.nanos();
+        var stopped = new ArrayList<String>();
+        synchronized (this) {
+            if (began - queriedNanos < intervalNanos / 2
+                    || services.values().stream()
+                            .noneMatch(known ->
+                                    known.isIdleGuest() && began - known.calledNanos >= (SELDOM - 1) * intervalNanos)) {
+                return;
+            }
+            queriedNanos = began;
+            services.forEach((id, known) -> {
+                if (known.isIdleGuest()) {
+                    stopped.add(id);
+                }
+            });
+        }
+        agents.guests().findStopped(stopped, confirmed -> postponeProbes(confirmed, began));
+    }
+
+    private synchronized void postponeProbes(Set<String> stopped, long sinceNanos) {
+        for (var id : stopped) {
+            var known = services.get(id);
+            if (known != null && known.isIdleGuest() && sinceNanos - known.calledNanos > 0) {
+                known.calledNanos = sinceNanos;
+            }
         }
     }
 

@@ -3,6 +3,8 @@ package org.quorate.ha.control;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +125,18 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
 
         /** Returns the node that has a guest's configuration, or the empty string if none has; empty for other services. */
         Optional<String> location(String service);
+
+        /** Returns the {@link #location} of each guest among the services. Asks a runtime once, however often the files change meanwhile. */
+        default Map<String, String> locations(Collection<String> services) {
+            var locations = new HashMap<String, String>();
+            services.forEach(id -> location(id).ifPresent(node -> locations.put(id, node)));
+            return locations;
+        }
+
+        /** Finds the guests that certainly do not run on this node, without a call for each. May overlap other calls. */
+        default void findStopped(Collection<String> services, Consumer<Set<String>> done) {
+            done.accept(Set.of());
+        }
 
         /** Returns why a node could not run a guest without the help of the guest's present node. */
         Optional<String> recoveryObstacle(String service, String node);

@@ -16,8 +16,7 @@ import org.quorate.ha.manager.Sites;
 record SiteSurvey(Ports ports, Fences fences) {
     /** Surveys the guests among the services. */
     Sites of(Partition partition, Collection<String> services, Map<String, List<Claim>> claims) {
-        var locations = new HashMap<String, String>();
-        services.forEach(id -> ports.agents().guests().location(id).ifPresent(node -> locations.put(id, node)));
+        var locations = ports.agents().guests().locations(services);
         if (locations.isEmpty()) {
             return Sites.NONE;
         }

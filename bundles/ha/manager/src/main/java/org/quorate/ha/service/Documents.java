@@ -10,6 +10,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.ByteArrayInputStream;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -302,8 +303,8 @@ final class Documents {
                 object.getBoolean("ready", false),
                 object.getString("boot", ""),
                 number(object, END),
-                reports,
-                answers,
+                Collections.unmodifiableMap(reports),
+                Collections.unmodifiableMap(answers),
                 new NodeDocument.Startup(
                         number(object, "ring"),
                         number(object, "lease"),

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -236,6 +237,14 @@ final class GuardedRuntime {
                 "MovableRuntime.locations",
                 QUERY_TIMEOUT,
                 () -> Map.copyOf(movable().locations()));
+    }
+
+    Optional<Set<String>> mayRun() throws PluginFaultException, InterruptedException {
+        return PluginCalls.call(
+                origin,
+                "MovableRuntime.mayRun",
+                QUERY_TIMEOUT,
+                () -> movable().mayRun().map(Set::copyOf));
     }
 
     Optional<String> recoveryObstacle(String name, String node) throws PluginFaultException, InterruptedException {

@@ -1,6 +1,8 @@
 package org.quorate.ha.service;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,16 +27,28 @@ final class GuestRuntimes implements Ports.Guests {
     private final LongSupplier treeVersion;
     private final Map<String, Snapshot> snapshots = new ConcurrentHashMap<>();
 
-    /**
-     * What a runtime has returned for one version of the cluster file system.
-     *
-     * @param locations empty if the runtime has failed
-     */
-    private record Snapshot(
-            GuardedRuntime runtime,
-            long version,
-            Optional<Map<String, String>> locations,
-            Map<String, Optional<String>> obstacles) {}
+    /** What a runtime has returned for one version of the cluster file system. */
+    private static final class Snapshot {
+        final GuardedRuntime runtime;
+        final long version;
+        final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
+        private Optional<Map<String, String>> locations = Optional.empty();
+        private boolean asked;
+
+        Snapshot(GuardedRuntime runtime, long version) {
+            this.runtime = runtime;
+            this.version = version;
+        }
+
+        /** Returns empty if the runtime has failed. */
+        synchronized Optional<Map<String, String>> locations() {
+            if (!asked) {
+                locations = GuestRuntimes.locations(runtime);
+                asked = true;
+            }
+            return locations;
+        }
+    }
 
     private interface Call<T> {
         T on(GuardedRuntime runtime) throws InterruptedException;
@@ -68,8 +82,8 @@ final class GuestRuntimes implements Ports.Guests {
         }
         long version = treeVersion.getAsLong();
         var known = snapshots.get(type);
-        if (known == null || known.version() != version || !known.runtime().equals(runtime)) {
-            known = new Snapshot(runtime, version, locations(runtime), new ConcurrentHashMap<>());
+        if (known == null || known.version != version || !known.runtime.equals(runtime)) {
+            known = new Snapshot(runtime, version);
             snapshots.put(type, known);
         }
         return Optional.of(known);
@@ -94,10 +108,46 @@ final class GuestRuntimes implements Ports.Guests {
     }
 
     @Override
+    public Map<String, String> locations(Collection<String> services) {
+        var byType = new HashMap<String, Optional<Map<String, String>>>();
+        var found = new HashMap<String, String>();
+        for (var service : services) {
+            byType.computeIfAbsent(
+                            Runtimes.type(service), _ -> snapshot(service).flatMap(Snapshot::locations))
+                    .ifPresent(locations -> found.put(service, locations.getOrDefault(Runtimes.name(service), "")));
+        }
+        return found;
+    }
+
+    @Override
+    public void findStopped(Collection<String> services, Consumer<Set<String>> done) {
+        Thread.ofVirtual().name("quorate-ha-stopped").start(Supervised.logged(() -> {
+            var byType = new HashMap<String, Optional<Set<String>>>();
+            done.accept(services.stream()
+                    .filter(service -> byType.computeIfAbsent(Runtimes.type(service), this::mayRun)
+                            .filter(names -> !names.contains(Runtimes.name(service)))
+                            .isPresent())
+                    .collect(Collectors.toSet()));
+        }));
+    }
+
+    private Optional<Set<String>> mayRun(String type) {
+        var runtime = runtimes.of(type).filter(GuardedRuntime::isMovable);
+        try {
+            return runtime.isEmpty() ? Optional.empty() : runtime.get().mayRun();
+        } catch (PluginFaultException _) {
+            return Optional.empty(); // it has been reported
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public Optional<String> recoveryObstacle(String service, String node) {
         return snapshot(service)
-                .map(known -> known.obstacles()
-                        .computeIfAbsent(service + " " + node, _ -> obstacle(known.runtime(), service, node)))
+                .map(known -> known.obstacles.computeIfAbsent(
+                        service + " " + node, _ -> obstacle(known.runtime, service, node)))
                 .orElse(Optional.of(Runtimes.noPlugin(service)));
     }
 
@@ -116,7 +166,7 @@ final class GuestRuntimes implements Ports.Guests {
     public List<String> recoveryOrder(String service) {
         var known = snapshot(service);
         try {
-            return known.isEmpty() ? List.of() : known.get().runtime().recoveryOrder(Runtimes.name(service));
+            return known.isEmpty() ? List.of() : known.get().runtime.recoveryOrder(Runtimes.name(service));
         } catch (PluginFaultException _) {
             return List.of(); // it has been reported
         } catch (InterruptedException _) {

@@ -2,16 +2,14 @@ package org.quorate.ha.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.config.ResourcesFile;
@@ -25,6 +23,9 @@ import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
 import org.quorate.pve.formats.DatacenterConfig;
+import org.quorate.pve.formats.Section;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.ParsedFile;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
@@ -39,13 +40,23 @@ final class HaFiles implements HaStore {
     private static final String VALID_RULES = "ha/rules.last-valid";
     private static final String OWNER = "ha/owner";
     private static final String PLAN = "ha/manager_status";
-    private static final String CLAIMS = "ha/claims";
+
     private static final String REQUESTS = "ha/requests";
-    private static final Pattern CLAIM = Pattern.compile("([^.]+)\\.([0-9a-f-]{36})");
 
     private static final byte[] NOTHING = new byte[0];
 
     private final ClusterTree tree;
+    private final ParsedFile<Planned> plan =
+            new ParsedFile<>(PLAN, content -> new Planned(Documents.readPlan(content), Documents.readMaster(content)));
+    private final ParsedFile<Optional<Owner>> owner =
+            new ParsedFile<>(OWNER, content -> content.length == 0 ? Optional.empty() : Documents.readOwner(content));
+    private final ParsedFile<Map<String, Section>> resourceSections = new ParsedFile<>(
+            RESOURCES, content -> Collections.unmodifiableMap(ResourcesFile.sections(new String(content, UTF_8))));
+    private final Map<String, ParsedFile<String>> texts = new ConcurrentHashMap<>();
+    private final Map<String, ParsedFile<Optional<NodeDocument>>> nodes = new ConcurrentHashMap<>();
+    private final ClaimIndex claims = new ClaimIndex();
+
+    private record Planned(Plan plan, String master) {}
 
     HaFiles(ClusterTree tree) {
         this.tree = tree;
@@ -88,11 +99,11 @@ final class HaFiles implements HaStore {
         return textFile(HaFile.GROUPS.path());
     }
 
-    /** Reads the text before the entry, so that a concurrent write is noticed by its version. */
     private TextFile textFile(String path) {
-        var text = new String(read(path), UTF_8);
-        return entry(path)
-                .map(entry -> new TextFile(text, entry.inode(), entry.version()))
+        var snapshot = tree.snapshot();
+        var text = texts.computeIfAbsent(path, _ -> new ParsedFile<>(path, content -> new String(content, UTF_8)));
+        return snapshot.file(path)
+                .map(file -> new TextFile(text.in(snapshot), file.inode(), file.version()))
                 .orElse(TextFile.ABSENT);
     }
 
@@ -112,8 +123,7 @@ final class HaFiles implements HaStore {
 
     @Override
     public Optional<Owner> owner() {
-        var content = read(OWNER);
-        return content.length == 0 ? Optional.empty() : Documents.readOwner(content);
+        return owner.in(tree.snapshot());
     }
 
     @Override
@@ -128,12 +138,17 @@ final class HaFiles implements HaStore {
 
     /** The file with the services, as it stands. */
     String resourcesText() {
-        return new String(read(RESOURCES), UTF_8);
+        return resources().text();
+    }
+
+    /** Returns the section of each service by its ID. */
+    Map<String, Section> resourceSections() {
+        return resourceSections.in(tree.snapshot());
     }
 
     /** Returns the cluster-wide options. */
     DatacenterConfig datacenter() {
-        return DatacenterConfig.parse(read(DatacenterConfig.FILE));
+        return ClusterView.of(tree).datacenter();
     }
 
     @Override
@@ -143,12 +158,12 @@ final class HaFiles implements HaStore {
 
     @Override
     public Plan plan() {
-        return Documents.readPlan(read(PLAN));
+        return plan.in(tree.snapshot()).plan();
     }
 
     @Override
     public String master() {
-        return Documents.readMaster(read(PLAN));
+        return plan.in(tree.snapshot()).master();
     }
 
     @Override
@@ -188,8 +203,14 @@ final class HaFiles implements HaStore {
 
     @Override
     public Optional<NodeDocument> node(String name) {
-        var content = read(status(name));
-        return content.length == 0 ? Optional.empty() : Optional.of(Documents.readNode(content));
+        return nodes.computeIfAbsent(
+                        name,
+                        _ -> new ParsedFile<>(
+                                status(name),
+                                content -> content.length == 0
+                                        ? Optional.empty()
+                                        : Optional.of(Documents.readNode(content))))
+                .in(tree.snapshot());
     }
 
     @Override
@@ -229,21 +250,7 @@ final class HaFiles implements HaStore {
 
     @Override
     public Map<String, List<Claim>> claims() {
-        var claims = new TreeMap<String, List<Claim>>();
-        for (var service : list(CLAIMS)) {
-            if (!service.name().contains(":")) {
-                continue; // not the folder of a service
-            }
-            var ofService = new ArrayList<Claim>();
-            for (var file : list(CLAIMS + "/" + service.name())) {
-                claim(file).ifPresent(ofService::add);
-            }
-            if (!ofService.isEmpty()) {
-                ofService.sort(Comparator.comparingLong(Claim::version));
-                claims.put(service.name(), ofService);
-            }
-        }
-        return Collections.unmodifiableMap(claims);
+        return claims.in(tree.snapshot());
     }
 
     /** Returns the entries of a directory; empty if it does not exist. */
@@ -252,19 +259,6 @@ final class HaFiles implements HaStore {
             return tree.list(tree.entry(path).inode());
         } catch (TreeException e) {
             return List.of();
-        }
-    }
-
-    private Optional<Claim> claim(TreeEntry file) {
-        var name = CLAIM.matcher(file.name());
-        if (!name.matches()) {
-            return Optional.empty(); // not complete yet
-        }
-        try {
-            return Optional.of(new Claim(
-                    name.group(1), name.group(2), file.version(), Documents.readOptions(tree.content(file.inode()))));
-        } catch (TreeException e) {
-            return Optional.empty(); // taken back meanwhile
         }
     }
 
@@ -291,6 +285,6 @@ final class HaFiles implements HaStore {
     }
 
     private static String path(String service, Place place) {
-        return CLAIMS + "/" + service + "/" + place.node() + "." + place.boot();
+        return ClaimIndex.DIRECTORY + "/" + service + "/" + place.node() + "." + place.boot();
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.ha.manager.Loads;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.NodeFeatures;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.quorum.Quorum;
 import org.quorate.quorum.QuorumStatus;
 import org.quorate.ring.RingControl;
@@ -125,7 +126,7 @@ record NodeHost(
     @Override
     public Loads loads() {
         var names = partition().nodes().stream().map(Partition.Node::name).toList();
-        return ClusterLoads.read(new HaFiles(tree), status.measurements(), names);
+        return ClusterLoads.read(ClusterView.of(tree).guests(), status.measurements(), names);
     }
 
     @Override

@@ -45,7 +45,6 @@ import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
 import org.quorate.ha.HighAvailability;
 import org.quorate.ha.ServiceType;
-import org.quorate.ha.config.ResourcesFile;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Partition;
 import org.quorate.ha.control.Ports;
@@ -494,8 +493,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
     @Override
     public SortedMap<String, SortedMap<String, String>> configuration() {
         var written = new TreeMap<String, SortedMap<String, String>>();
-        ResourcesFile.sections(files.resourcesText())
-                .forEach((id, section) -> written.put(id, new TreeMap<>(section.properties())));
+        files.resourceSections().forEach((id, section) -> written.put(id, new TreeMap<>(section.properties())));
         return written;
     }
 

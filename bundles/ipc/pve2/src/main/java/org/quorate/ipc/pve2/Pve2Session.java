@@ -13,6 +13,7 @@ import org.quorate.ipc.IpcClient;
 import org.quorate.ipc.IpcSession;
 import org.quorate.ipc.Messages;
 import org.quorate.node.NodeIdentity;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.json.StatusJson;
@@ -164,7 +165,7 @@ final class Pve2Session implements IpcSession {
         return StatusJson.log(services.log().newest(count, user)).getBytes(UTF_8);
     }
 
-    private byte[] properties(long guest, int count, Body body) throws Refusal, TreeException {
+    private byte[] properties(long guest, int count, Body body) throws Refusal {
         Refusal.require(count > 0);
         var names = new HashSet<String>();
         for (int i = 0; i < count; i++) {
@@ -173,7 +174,8 @@ final class Pve2Session implements IpcSession {
             names.add(name);
         }
         body.end();
-        return GuestProperties.read(services.tree(), guest, names).getBytes(UTF_8);
+        return GuestProperties.read(ClusterView.of(services.tree()).guests(), guest, names)
+                .getBytes(UTF_8);
     }
 
     /** Compares in constant time, because a client that cannot read the file may ask. */

@@ -6,6 +6,7 @@ import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.SectionFile;
 import org.quorate.pve.formats.SectionSyntax;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.FileEdit;
@@ -26,6 +27,11 @@ public final class ConfigFiles {
     /** Creates the helper. */
     public ConfigFiles(ClusterTree tree) {
         this.tree = tree;
+    }
+
+    /** Returns the current parsed configuration. */
+    public ClusterView view() {
+        return ClusterView.of(tree);
     }
 
     /** Returns the content of a file; empty if it does not exist. */

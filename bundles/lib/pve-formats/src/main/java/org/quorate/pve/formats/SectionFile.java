@@ -190,9 +190,10 @@ public final class SectionFile {
 
     /** Returns the section {@code TYPE:NAME}, if it exists. */
     public Optional<Section> find(String id) {
-        return sections.values().stream()
-                .filter(section -> section.id().equals(id))
-                .findFirst();
+        int colon = id.indexOf(':');
+        return Optional.ofNullable(
+                        sections.get(syntax.identity(id.substring(0, Math.max(colon, 0)), id.substring(colon + 1))))
+                .filter(section -> section.id().equals(id));
     }
 
     /** Returns a copy without the section {@code TYPE:NAME}, the definitions that it replaces, and the empty line after each. */

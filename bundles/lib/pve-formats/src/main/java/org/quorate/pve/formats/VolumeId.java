@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param name the text after the colon
  */
 public record VolumeId(String storage, String name) {
+    private static final Pattern STORAGE = Pattern.compile(StorageConfig.ID);
     private static final Pattern DISK = Pattern.compile("(?:[0-9]+/base-[^/]+/)?([0-9]{1,9})/[^/]+");
     private static final Pattern BLOCK =
             Pattern.compile("(?:base-[^/]+/)?(?:vm|base|subvol|basevol)-([0-9]{1,9})-[^/]+");
@@ -30,7 +31,7 @@ public record VolumeId(String storage, String name) {
     /** Parses {@code STORAGE:NAME}. Returns empty for anything else, such as {@code none} or the path of a bind mount. */
     public static Optional<VolumeId> parse(String text) {
         var parts = text.split(":", 2);
-        return parts.length == 2 && parts[0].matches(StorageConfig.ID) && !parts[1].isEmpty()
+        return parts.length == 2 && STORAGE.matcher(parts[0]).matches() && !parts[1].isEmpty()
                 ? Optional.of(new VolumeId(parts[0], parts[1]))
                 : Optional.empty();
     }

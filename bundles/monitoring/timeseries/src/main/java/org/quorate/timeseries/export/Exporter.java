@@ -147,14 +147,12 @@ public final class Exporter implements HealthCheck {
 
     private List<Point> points() throws IOException {
         var points = new ArrayList<Point>();
-        for (var measurement : Measurement.all(status.measurements())) {
+        for (var measurement : Measurement.ofActive(status.measurements())) {
             if (measurement.kind() == Kind.NODE && measurement.name().equals(own.node())) {
                 points.addAll(own.ofNode(measurement));
             }
         }
-        inventory.guests(new RootCaller()).stream()
-                .filter(guest -> guest.node().equals(own.node()))
-                .forEach(guest -> points.add(own.ofGuest(guest)));
+        inventory.guestsOn(own.node(), new RootCaller()).forEach(guest -> points.add(own.ofGuest(guest)));
         inventory.storages(new RootCaller()).stream()
                 .filter(storage -> storage.node().equals(own.node()))
                 .forEach(storage -> points.add(own.ofStorage(storage)));

@@ -1,5 +1,6 @@
 package org.quorate.timeseries.measurement;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,23 @@ public record Measurement(Kind kind, String name, Map<String, Double> values) {
         return published.entrySet().stream()
                 .flatMap(entry -> parse(entry.getKey(), entry.getValue()).stream())
                 .toList();
+    }
+
+    /** Does the same as {@link #all}, but omits stopped guests. They use nothing, and can outnumber the others by thousands. */
+    public static List<Measurement> ofActive(Map<String, String> published) {
+        var active = new ArrayList<Measurement>();
+        published.forEach((key, text) -> {
+            if (!isOfStoppedGuest(key, text)) {
+                parse(key, text).ifPresent(active::add);
+            }
+        });
+        return active;
+    }
+
+    /** The state is the third column, after the uptime and the name. */
+    private static boolean isOfStoppedGuest(String key, String text) {
+        return (key.startsWith("pve-vm-") || key.startsWith("pve2.3-vm/"))
+                && text.startsWith(":stopped:", text.indexOf(':', text.indexOf(':') + 1));
     }
 
     private static Optional<Measurement> parse(String key, String text) {

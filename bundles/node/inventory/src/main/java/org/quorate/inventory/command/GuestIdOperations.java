@@ -6,7 +6,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.inventory.Inventory;
 import org.quorate.pve.edit.ConfigFiles;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.spi.operation.Command;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationException;
@@ -43,7 +42,7 @@ public final class GuestIdOperations implements OperationProvider {
             }
             return Long.toString(wanted);
         }
-        var options = DatacenterConfig.parse(files.read(DatacenterConfig.FILE));
+        var options = files.view().datacenter();
         long end = options.upperGuestId();
         for (long id = options.lowerGuestId(); id < end; id++) {
             if (!taken.contains(id)) {

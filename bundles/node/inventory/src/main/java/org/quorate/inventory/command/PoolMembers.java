@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
@@ -23,12 +24,11 @@ record PoolMembers(Inventory inventory) {
      */
     List<ResourceReply> of(Caller caller, Pool pool, @Nullable String type) {
         var members = new ArrayList<ResourceReply>();
-        for (var guest : inventory.guests(new RootCaller())) {
-            if (pool.guests().contains(guest.id())
-                    && caller.may(AUDIT, "/vms/" + guest.id())
-                    && (type == null || type.equals(guest.type()))) {
-                members.add(ResourceReply.GuestItem.of(guest));
-            }
+        for (long id : new TreeSet<>(pool.guests())) {
+            inventory
+                    .guest(id)
+                    .filter(guest -> caller.may(AUDIT, "/vms/" + id) && (type == null || type.equals(guest.type())))
+                    .ifPresent(guest -> members.add(ResourceReply.GuestItem.of(guest)));
         }
         if (type == null || type.equals("storage")) {
             var remaining = new HashSet<>(pool.storages());

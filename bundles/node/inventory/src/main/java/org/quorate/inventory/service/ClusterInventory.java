@@ -8,46 +8,50 @@ import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
-import org.quorate.access.Accounts;
 import org.quorate.access.Caller;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.status.ClusterStatus;
 import org.quorate.tree.ClusterTree;
 
-/** Provides the inventory. Each call reads the current files and measurements. */
+/** Provides the inventory, from the current {@link ClusterView} and measurements. */
 @Component(service = Inventory.class)
 public final class ClusterInventory implements Inventory {
     private final NodeDirectory nodes;
-    private final Accounts accounts;
+
     private final ClusterStatus status;
-    private final ClusterFiles files;
+    private final ClusterTree tree;
 
     /** Creates the service. */
     @Activate
     public ClusterInventory(
-            @Reference NodeDirectory nodes,
-            @Reference Accounts accounts,
-            @Reference ClusterStatus status,
-            @Reference ClusterTree tree) {
+            @Reference NodeDirectory nodes, @Reference ClusterStatus status, @Reference ClusterTree tree) {
+
         this.nodes = nodes;
-        this.accounts = accounts;
+
         this.status = status;
-        this.files = new ClusterFiles(tree);
+        this.tree = tree;
     }
 
     private ResourceReader reader() {
         var online = new TreeMap<String, Boolean>();
         nodes.nodes().forEach(node -> online.put(node.name(), node.online()));
-        return new ResourceReader(files, accounts.present(), new Measurements(status.measurements()), online);
+        return new ResourceReader(ClusterView.of(tree), new Measurements(status::measurement), online);
     }
 
     @Override
     public List<Guest> guests(Caller caller) {
-        return reader().guests(caller);
+        return reader().guests(caller, _ -> true);
+    }
+
+    @Override
+    public List<Guest> guestsOn(String node, Caller caller) {
+        return reader().guests(caller, guest -> guest.node().equals(node));
     }
 
     @Override
@@ -72,12 +76,15 @@ public final class ClusterInventory implements Inventory {
 
     @Override
     public Set<Long> guestIds() {
-        return GuestFile.list(files).stream().map(GuestFile::id).collect(Collectors.toUnmodifiableSet());
+        return ClusterView.of(tree).guests().files().stream()
+                .filter(GuestEntry::isListed)
+                .map(GuestEntry::id)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     @Override
     public Optional<String> haState(String node) {
-        return Optional.ofNullable(
-                ResourceReader.managerStatus(files, "node_status").getString(node, null));
+        return Optional.ofNullable(ResourceReader.managerStatus(ClusterView.of(tree), "node_status")
+                .getString(node, null));
     }
 }

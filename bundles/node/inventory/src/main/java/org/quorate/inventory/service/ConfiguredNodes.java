@@ -65,7 +65,7 @@ public final class ConfiguredNodes implements NodeDirectory {
 
     @Override
     public List<NodeSummary> summaries(Caller caller) {
-        var measured = new Measurements(status.measurements());
+        var measured = new Measurements(status::measurement);
         return nodes().stream()
                 .map(node -> new NodeSummary(
                         node,
@@ -79,7 +79,7 @@ public final class ConfiguredNodes implements NodeDirectory {
     private Map<String, Object> metrics(ClusterNode node, Measurements measured) {
         var metrics = new TreeMap<String, Object>();
         var published = status.value(node.nodeId(), ClusterStatus.MAXIMA).map(value -> new String(value, UTF_8));
-        ClusterFiles.object(published.orElse("")).forEach((name, value) -> {
+        JsonObjects.parse(published.orElse("")).forEach((name, value) -> {
             if (Measurements.isCapacity(name) && value instanceof JsonNumber number) {
                 metrics.put(name, number.longValue());
             }

@@ -2,7 +2,9 @@ package org.quorate.inventory.service;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,11 +36,11 @@ final class Measurements {
     private static final Pattern FRACTION = Pattern.compile("-?[0-9]{1,18}\\.[0-9]{1,18}");
     private static final String UNKNOWN = "U";
 
-    private final Map<String, String> all;
+    private final Function<String, Optional<String>> lookup;
 
-    /** Takes the measurements by key, such as {@code pve-node-9.0/n1}. */
-    Measurements(Map<String, String> all) {
-        this.all = all;
+    /** Takes the lookup of a measurement by its key, such as {@code pve-node-9.0/n1}. */
+    Measurements(Function<String, Optional<String>> lookup) {
+        this.lookup = lookup;
     }
 
     Map<String, Object> ofNode(String node) {
@@ -57,7 +59,7 @@ final class Measurements {
     /** Returns no columns if there is no recent measurement. */
     private Map<String, Object> columns(List<String> names, String... keys) {
         var columns = new TreeMap<String, Object>();
-        Stream.of(keys).map(all::get).filter(text -> text != null).findFirst().ifPresent(text -> {
+        Stream.of(keys).flatMap(key -> lookup.apply(key).stream()).findFirst().ifPresent(text -> {
             var values = text.split(":", -1);
             for (int i = 0; i < Math.min(names.size(), values.length); i++) {
                 if (!values[i].isEmpty() && !values[i].equals(UNKNOWN)) {

@@ -8,14 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
+import org.quorate.clusterfs.snapshot.ReplicaSnapshot;
 import org.quorate.clusterfs.tree.GuestConfig;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.config.ClusterConfig;
@@ -27,6 +26,8 @@ import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.home.ClusterFiles;
+import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.pve.view.ClusterView;
 
 /**
  * What is known about a node that is to leave its cluster. Collecting it changes nothing.
@@ -38,9 +39,6 @@ import org.quorate.provisioning.home.ClusterFiles;
 record LeaveChecks(String node, Standing standing, List<String> clusterObstacles, Tree tree) {
     private static final String CONFIGURATION = "corosync.conf";
     private static final Set<String> INACTIVE = Set.of("stopped", "recovery", "ignored");
-    private static final Set<String> NETWORK_STORAGE =
-            Set.of("nfs", "cifs", "glusterfs", "cephfs", "rbd", "iscsi", "iscsidirect", "zfs", "pbs");
-    private static final Pattern STORAGE = Pattern.compile("([a-z]+):\\s*(\\S+)\\s*");
 
     /** Returns whether the home has the files of a cluster. */
     static boolean isInCluster(Path home, Tree tree) {
@@ -168,18 +166,10 @@ record LeaveChecks(String node, Standing standing, List<String> clusterObstacles
         }
     }
 
-    private Set<String> sharedStorage() {
-        var shared = new LinkedHashSet<String>();
-        var storage = "";
-        for (var line : text(tree, "storage.cfg").lines().toList()) {
-            var header = STORAGE.matcher(line);
-            if (header.matches()) {
-                storage = header.group(2);
-            }
-            if (header.matches() ? NETWORK_STORAGE.contains(header.group(1)) : line.matches("\\s+shared(\\s+1)?\\s*")) {
-                shared.add(storage);
-            }
-        }
-        return shared;
+    private List<String> sharedStorage() {
+        return ClusterView.of(new ReplicaSnapshot(tree)).storages().storages().stream()
+                .filter(StorageDefinition::isShared)
+                .map(StorageDefinition::id)
+                .toList();
     }
 }

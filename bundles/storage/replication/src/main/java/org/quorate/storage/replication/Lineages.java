@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestEntry;
 import org.quorate.spi.guest.ReplicaGuard;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
@@ -19,21 +19,9 @@ record Lineages(ClusterTree tree) {
     /** A node that has failed during an update holds the file's lock for up to 120 seconds, and each attempt waits for 10. */
     private static final int LOCK_ATTEMPTS = 14;
 
-    /** Returns the node that has a VM's configuration. Searches twice, because one search can miss a file that is being renamed. */
-    Optional<String> node(long guest) throws IOException {
-        var found = search(guest);
-        return found.isPresent() ? found : search(guest);
-    }
-
-    private Optional<String> search(long guest) throws IOException {
-        try {
-            return tree.list(tree.entry("nodes").inode()).stream()
-                    .map(TreeEntry::name)
-                    .filter(node -> tree.has(GuestType.QEMU.path(node, guest)))
-                    .findFirst();
-        } catch (TreeException e) {
-            throw new IOException("cannot find guest " + guest + ": " + e.getMessage(), e);
-        }
+    /** Returns the node that has the configuration of a VM. */
+    Optional<String> node(long guest) {
+        return find(guest).map(GuestEntry::node);
     }
 
     /** Returns the lineage of a guest; empty if it has not been replicated. */
@@ -104,18 +92,17 @@ record Lineages(ClusterTree tree) {
     }
 
     private String uuid(long guest) throws IOException {
-        var node =
-                node(guest).orElseThrow(() -> new IOException("guest " + guest + " does not exist, or is just moving"));
-        var path = GuestType.QEMU.path(node, guest);
-        try {
-            return GuestConfig.parse(path, GuestType.QEMU, tree.content(path))
-                    .current()
-                    .property("smbios1", "uuid")
-                    .orElse("")
-                    .strip();
-        } catch (TreeException e) {
-            throw failure(guest, e);
-        }
+        return find(guest)
+                .orElseThrow(() -> new IOException("guest " + guest + " does not exist"))
+                .config()
+                .current()
+                .property("smbios1", "uuid")
+                .orElse("")
+                .strip();
+    }
+
+    private Optional<GuestEntry> find(long guest) {
+        return ClusterView.of(tree).guests().find(guest).filter(file -> file.type() == GuestType.QEMU);
     }
 
     private static String path(long guest) {

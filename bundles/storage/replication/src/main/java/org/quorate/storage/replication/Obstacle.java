@@ -3,14 +3,12 @@ package org.quorate.storage.replication;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.pve.formats.FormatException;
-import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestDisk;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
-import org.quorate.pve.formats.StorageConfig;
-import org.quorate.tree.TreeException;
 
 /**
  * Why this node does not run a job.
@@ -21,16 +19,15 @@ record Obstacle(String message, boolean needsAttention) {
     private static final Path PROXMOX_REPLICATION = Path.of("/usr/share/perl5/PVE/Replication.pm");
 
     /** Finds the jobs that belong to Proxmox VE, which must be left alone entirely. */
-    static Optional<Obstacle> foreign(Site site, GuestType type, long guest) throws TreeException {
-        var path = type.path(site.self(), guest);
-        var storages = StorageConfig.parse(site.read(StorageConfig.FILE));
+    static Optional<Obstacle> foreign(Site site, GuestType type, long guest) {
+        var view = site.view();
+        var storages = view.storages();
+        var settings = view.guests()
+                .find(type, site.self(), guest)
+                .map(file -> file.config().current().asText())
+                .orElse(Map.of());
         try {
-            return GuestDisk.all(
-                            type,
-                            GuestConfig.parse(path, type, site.read(path))
-                                    .current()
-                                    .asText())
-                    .stream()
+            return GuestDisk.all(type, settings).stream()
                     .filter(disk -> disk.flag("replicate", true))
                     .flatMap(disk -> disk.volumeId().flatMap(id -> storages.find(id.storage())).stream())
                     .filter(storage -> storage.type().equals("zfspool"))

@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestHandle;
-import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.spi.guest.DiskImage;
 import org.quorate.spi.guest.DiskImages;
@@ -137,7 +136,7 @@ final class OutgoingRun implements Closeable {
     }
 
     private Wire connect(int request) throws IOException, TreeException, InterruptedException {
-        var options = DatacenterConfig.parse(site.read(DatacenterConfig.FILE));
+        var options = site.view().datacenter();
         var network = options.replicationNetwork().or(options::migrationNetwork);
         var connection = site.peers().connect(job.target(), Wire.SERVICE, true, network);
         try {

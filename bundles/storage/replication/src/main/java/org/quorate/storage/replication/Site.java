@@ -9,6 +9,7 @@ import org.quorate.guest.GuestHandle;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -58,7 +59,11 @@ record Site(String self, ClusterTree tree, GuestControl guests, Peers peers, Rep
         return tree.has(path) ? tree.content(path) : new byte[0];
     }
 
-    ReplicationConfig config() throws TreeException {
-        return ReplicationConfig.parse(read(ReplicationConfig.FILE));
+    ClusterView view() {
+        return ClusterView.of(tree);
+    }
+
+    ReplicationConfig config() {
+        return view().replication();
     }
 }

@@ -25,9 +25,9 @@ import org.quorate.input.IoErrors;
 import org.quorate.node.NodeIdentity;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.pve.formats.Retention;
-import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.storage.BackupArchives;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.Storages;
@@ -264,14 +264,11 @@ public final class NodeArchives implements BackupArchives {
     }
 
     private StorageDefinition definition(String id) throws StorageException {
-        try {
-            return StorageConfig.parse(tree.contentOrEmpty(StorageConfig.FILE))
-                    .find(id)
-                    .orElseThrow(() ->
-                            new StorageException("storage '" + id + "' does not exist; define it in storage.cfg"));
-        } catch (TreeException e) {
-            throw new StorageException("cannot read " + StorageConfig.FILE + ": " + e.getMessage(), e);
-        }
+        return ClusterView.of(tree)
+                .storages()
+                .find(id)
+                .orElseThrow(
+                        () -> new StorageException("storage '" + id + "' does not exist; define it in storage.cfg"));
     }
 
     private LocalDateTime now() {

@@ -7,7 +7,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -116,6 +119,20 @@ public final class FileDriver implements StorageDriver {
         } catch (IOException e) {
             throw Failures.cannot("measure " + base, e);
         }
+    }
+
+    /** Returns the files that valid names lead to, by name, without accessing the storage. */
+    public Map<String, Path> paths(StorageSettings storage, Collection<String> names) throws StorageException {
+        var directory = StorageDirectory.of(storage, paths);
+        var files = new HashMap<String, Path>();
+        for (var name : names) {
+            try {
+                files.put(name, directory.path(name));
+            } catch (StorageException _) {
+                // it names no file
+            }
+        }
+        return files;
     }
 
     /** Returns whether a storage has the file of a volume. */

@@ -18,8 +18,9 @@ import org.quorate.storage.StorageException;
  *
  * @param base the directory of the storage on this node
  * @param mountPoint the directory that must be mounted for the storage to be active
+ * @param images the directory of the disks, which is resolved once because it is needed for each of them
  */
-record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mountPoint) {
+record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mountPoint, Path images) {
     static final String IMAGES = "images";
 
     private static final String FILE = "((?!\\.\\.?$)[^/\\p{Cntrl}]+)";
@@ -33,10 +34,12 @@ record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mount
         var path =
                 definition.path().orElseThrow(() -> new StorageException("it has no valid path; correct storage.cfg"));
         var mountPoint = definition.mountPoint();
+        var base = root.resolve(absolute(path));
         return new StorageDirectory(
                 storage,
-                root.resolve(absolute(path)),
-                mountPoint.isEmpty() ? Optional.empty() : Optional.of(root.resolve(absolute(mountPoint.get()))));
+                base,
+                mountPoint.isEmpty() ? Optional.empty() : Optional.of(root.resolve(absolute(mountPoint.get()))),
+                below(base, definition.directory(IMAGES).orElseThrow()));
     }
 
     private static StorageDefinition definition(StorageSettings storage) {
@@ -51,9 +54,13 @@ record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mount
         try {
             return Path.of("/", path).normalize();
         } catch (InvalidPathException e) {
-            throw new StorageException(
-                    "'" + path + "' is not a valid path in this node's locale; use ASCII characters", e);
+            throw unrepresentable(path, e);
         }
+    }
+
+    private static StorageException unrepresentable(String path, InvalidPathException e) {
+        return new StorageException(
+                "'" + path + "' is not a valid path in this node's locale; use ASCII characters", e);
     }
 
     static boolean mayCreateBase(StorageSettings storage) throws StorageException {
@@ -100,7 +107,13 @@ record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mount
                     "'" + name + "' is not a volume name; use a name such as 100/vm-100-disk-0.raw or iso/debian.iso");
         }
         var disk = DISK.matcher(name);
-        var file = disk.matches() ? disk.group(1) + "/" + disk.group(2) : name.substring(name.indexOf('/') + 1);
-        return below(directory(content(name)).orElseThrow(), file);
+        if (!disk.matches()) {
+            return below(directory(content(name)).orElseThrow(), name.substring(name.indexOf('/') + 1));
+        }
+        try {
+            return images.resolve(disk.group(1) + "/" + disk.group(2)); // neither part can be '..'
+        } catch (InvalidPathException e) {
+            throw unrepresentable(name, e);
+        }
     }
 }

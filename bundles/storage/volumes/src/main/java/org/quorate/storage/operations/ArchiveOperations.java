@@ -258,6 +258,6 @@ public final class ArchiveOperations implements OperationProvider {
     }
 
     private StorageConfig config() {
-        return StorageConfig.parse(files.read(StorageConfig.FILE));
+        return files.view().storages();
     }
 }

@@ -137,7 +137,7 @@ public final class DefinitionOperations implements OperationProvider {
     }
 
     private StorageConfig config() {
-        return StorageConfig.parse(files.read(StorageConfig.FILE));
+        return files.view().storages();
     }
 
     private StorageRules rules(String type) {

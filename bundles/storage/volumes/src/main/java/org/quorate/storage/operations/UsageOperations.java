@@ -104,7 +104,7 @@ public final class UsageOperations implements OperationProvider {
     }
 
     private StorageConfig config() {
-        return StorageConfig.parse(files.read(StorageConfig.FILE));
+        return files.view().storages();
     }
 
     List<Status> replies(List<StorageStatus> result) {

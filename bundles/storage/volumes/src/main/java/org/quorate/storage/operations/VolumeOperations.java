@@ -1,21 +1,19 @@
 package org.quorate.storage.operations;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.Caller;
-import org.quorate.inventory.Inventory;
 import org.quorate.node.demand.Demands;
 import org.quorate.pve.edit.ConfigFiles;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.pve.formats.VolumeSize;
+import org.quorate.pve.view.GuestIndex;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.spi.command.Table;
 import org.quorate.spi.operation.Command;
@@ -108,10 +106,10 @@ public final class VolumeOperations implements OperationProvider {
     public List<Content> content(Caller caller, @Field("storage ID") StorageId storage, Filter filter)
             throws StorageException, InterruptedException {
         storage.usableBy(caller, config());
-        var containers = new HashMap<Long, Boolean>();
+        var guests = files.view().guests();
         return storages.content(storage.text()).stream()
                 .filter(listed -> isVisible(caller, storage, listed.volume()))
-                .map(listed -> describe(listed, containers))
+                .map(listed -> describe(listed, guests))
                 .filter(volume -> filter.accepts(volume.content, volume.vmid))
                 .toList();
     }
@@ -127,12 +125,13 @@ public final class VolumeOperations implements OperationProvider {
     }
 
     /** The disk of a container has the content type {@code rootdir}. */
-    private Content describe(ListedVolume listed, Map<Long, Boolean> containers) {
+    private Content describe(ListedVolume listed, GuestIndex guests) {
         var volume = listed.volume();
         var owner = owner(volume);
         boolean rootdir = volume.content().equals("images")
-                && owner.isPresent()
-                && containers.computeIfAbsent(owner.get(), this::isContainer);
+                && owner.flatMap(guests::find)
+                        .filter(guest -> guest.type() == GuestType.LXC)
+                        .isPresent();
         var archive = Optional.of(new ArchiveFile(volume.path()))
                 .filter(_ -> volume.content().equals("backup"));
         return new Content(
@@ -144,13 +143,6 @@ public final class VolumeOperations implements OperationProvider {
                 owner,
                 archive.flatMap(ArchiveFile::notes),
                 archive.map(ArchiveFile::isProtected));
-    }
-
-    private boolean isContainer(long vmid) {
-        return demands.find(Inventory.class)
-                .flatMap(inventory -> inventory.guest(vmid))
-                .filter(guest -> guest.type().equals(GuestType.LXC.id()))
-                .isPresent();
     }
 
     private static Optional<Long> owner(Volume volume) {
@@ -276,6 +268,6 @@ public final class VolumeOperations implements OperationProvider {
     }
 
     private StorageConfig config() {
-        return StorageConfig.parse(files.read(StorageConfig.FILE));
+        return files.view().storages();
     }
 }

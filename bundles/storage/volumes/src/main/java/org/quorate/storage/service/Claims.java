@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
+import org.quorate.pve.view.VolumeReference;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.claims.Access;
 import org.quorate.storage.claims.Claim;
@@ -68,8 +69,7 @@ final class Claims implements AutoCloseable {
     }
 
     /** Describes claims on volumes. Guests only read their media, and thousands can share one, so those get no lasting claim. */
-    List<Entry> entries(Object holder, long guest, Access access, Collection<String> volumes, String operation)
-            throws StorageException {
+    List<Entry> entries(Object holder, long guest, Access access, Collection<String> volumes, String operation) {
         var config = definitions.config();
         var declared = declaredShared(guest);
         return volumes.stream()
@@ -85,18 +85,16 @@ final class Claims implements AutoCloseable {
                 .toList();
     }
 
-    private Set<String> declaredShared(long guest) throws StorageException {
-        try {
-            return GuestSetting.of(definitions.tree(), node(), guest).stream()
-                    .filter(GuestSetting::isShared)
-                    .flatMap(setting -> setting.names().stream())
-                    .collect(Collectors.toSet());
-        } catch (TreeException e) {
-            throw new StorageException("cannot read the configuration of guest " + guest + ": " + e.getMessage(), e);
-        }
+    private Set<String> declaredShared(long guest) {
+        return definitions.view().guests().files(guest).stream()
+                .filter(file -> file.node().equals(node()))
+                .flatMap(file -> file.lines().references().stream())
+                .filter(VolumeReference::shared)
+                .map(VolumeReference::name)
+                .collect(Collectors.toSet());
     }
 
-    void markRunning(long guest, Collection<String> volumes) throws StorageException {
+    void markRunning(long guest, Collection<String> volumes) {
         table.publishLater(table.add(entries(ClaimTable.RUNNING, guest, Access.RUN, volumes, "")));
     }
 
@@ -169,7 +167,7 @@ final class Claims implements AutoCloseable {
                 || claim.volume().equals(other.volume())) {
             return true;
         }
-        if (!VolumeGuard.fileName(claim.volume()).equals(VolumeGuard.fileName(other.volume()))) {
+        if (!VolumeNames.fileName(claim.volume()).equals(VolumeNames.fileName(other.volume()))) {
             return false;
         }
         var volume = storage.find(claim.volume());

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import org.quorate.pve.formats.StorageConfig;
 import org.quorate.pve.formats.StorageDefinition;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.spi.storage.StorageSettings;
 import org.quorate.storage.StorageException;
 import org.quorate.storage.driver.FileDriver;
@@ -22,8 +23,12 @@ record Definitions(ClusterTree tree, String node) {
         }
     }
 
-    StorageConfig config() throws StorageException {
-        return StorageConfig.parse(read(StorageConfig.FILE));
+    ClusterView view() {
+        return ClusterView.of(tree);
+    }
+
+    StorageConfig config() {
+        return view().storages();
     }
 
     /** Returns a storage that is enabled on this node. */

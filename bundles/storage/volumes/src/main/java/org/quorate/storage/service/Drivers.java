@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.quorate.pve.formats.StorageType;
 import org.quorate.spi.storage.StorageDriver;
 import org.quorate.spi.storage.StorageLock;
@@ -122,6 +123,19 @@ final class Drivers {
     /** Performs a short operation on a path, which can be on a dead mount. */
     <T> T onPath(String path, Call<T> call) throws StorageException, InterruptedException {
         return calls.builtIn(new Limits(path, false, QUERY_TIMEOUT), call);
+    }
+
+    /** Returns the first item whose path passes a short test. {@code target} identifies its storage or mount, which can be dead. */
+    <T> Optional<T> firstOnPaths(List<T> items, Function<T, Object> target, StorageCalls.Test<T> test)
+            throws StorageException, InterruptedException {
+        return calls.first(items, item -> new Limits(target.apply(item), false, QUERY_TIMEOUT), test);
+    }
+
+    /** Returns whether a type has a built-in driver for block storage, on which each volume has one name. */
+    boolean isBuiltInBlock(String type) {
+        return of(type).filter(driver ->
+                        driver instanceof LvmDriver || driver instanceof LvmThinDriver || driver instanceof RbdDriver)
+                .isPresent();
     }
 
     /** Reads a path for a long time. Stopping the caller's task ends the call. */

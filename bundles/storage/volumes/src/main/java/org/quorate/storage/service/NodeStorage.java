@@ -413,7 +413,7 @@ public final class NodeStorage implements Volumes, Storages {
         changes.freeUnused(volume, true);
     }
 
-    VolumeGuard guard(Volume volume) throws StorageException {
+    VolumeGuard guard(Volume volume) {
         return new VolumeGuard(volume, this, definitions, drivers);
     }
 

@@ -3,10 +3,14 @@ package org.quorate.storage.service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.spi.storage.StorageDriver;
@@ -54,6 +58,78 @@ final class StorageCalls {
             throw failure(e);
         } finally {
             task.cancel(true);
+        }
+    }
+
+    /** A test of one item, which can block forever. */
+    @FunctionalInterface
+    interface Test<T> {
+        boolean test(T item) throws StorageException, InterruptedException;
+    }
+
+    /** The item that a scan is testing, and when that times out. */
+    private record Step(int index, long deadline) {}
+
+    /**
+     * Returns the first item that passes a test. One thread tests all of them, each with its own limits. An item whose test fails or times
+     * out is skipped, and only a timeout takes another thread.
+     */
+    <T> Optional<T> first(List<T> items, Function<T, Limits> limits, Test<T> test)
+            throws StorageException, InterruptedException {
+        IntFunction<Step> begin = index -> new Step(
+                index,
+                System.nanoTime()
+                        + limits.apply(items.get(Math.min(index, items.size() - 1)))
+                                .timeout()
+                                .toNanos());
+        for (int from = 0; from < items.size(); ) {
+            var current = new AtomicReference<>(begin.apply(from));
+            var task = new FutureTask<Optional<T>>(() -> {
+                for (var step = current.get(); step.index() >= 0 && step.index() < items.size(); step = current.get()) {
+                    var item = items.get(step.index());
+                    if (passes(limits.apply(item), step.deadline(), () -> test.test(item))) {
+                        return Optional.of(item);
+                    }
+                    current.compareAndSet(step, begin.apply(step.index() + 1));
+                }
+                return Optional.empty();
+            });
+            Thread.ofPlatform().daemon().name("quorate-storage-call").start(Supervised.logged(task));
+            try {
+                from = awaitOverdue(task, current).index() + 1;
+                if (task.isDone() && task.get().isPresent()) {
+                    return task.get();
+                }
+            } catch (ExecutionException e) {
+                throw failure(e);
+            } finally {
+                task.cancel(true);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean passes(Limits limits, long deadline, Call<Boolean> call) throws InterruptedException {
+        try {
+            return admitted(limits, deadline, call);
+        } catch (StorageException _) {
+            return false;
+        }
+    }
+
+    /** Waits until a scan has ended or a step is overdue, and returns its last step. The scan takes no step after that one. */
+    private static Step awaitOverdue(FutureTask<?> task, AtomicReference<Step> current)
+            throws ExecutionException, InterruptedException {
+        while (true) {
+            var step = current.get();
+            try {
+                task.get(step.deadline() - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return current.get();
+            } catch (TimeoutException _) {
+                if (current.compareAndSet(step, new Step(-1, 0))) {
+                    return step;
+                }
+            }
         }
     }
 

@@ -156,16 +156,19 @@ public final class StorageMonitor implements HealthCheck {
         if (active.isEmpty() && published.isEmpty()) {
             return;
         }
-        var present = status.measurements();
+
         long now = clock.instant().getEpochSecond();
         for (var place : List.copyOf(published.keySet())) {
-            if (!active.containsKey(place) && Objects.equals(published.remove(place), present.get(KEY + place))) {
+            if (!active.containsKey(place)
+                    && Objects.equals(
+                            published.remove(place),
+                            status.measurement(KEY + place).orElse(null))) {
                 status.put("rrd/" + KEY + place, (now + ":U:U\0").getBytes(UTF_8)); // a measurement cannot be removed
             }
         }
         active.forEach((place, usage) -> {
-            if (!isForeign(place, present.get(KEY + place), now)
-                    && !isForeign(place, present.get(OLD_KEY + place), now)) {
+            if (!isForeign(place, status.measurement(KEY + place).orElse(null), now)
+                    && !isForeign(place, status.measurement(OLD_KEY + place).orElse(null), now)) {
                 var value = now + ":" + usage.total() + ":" + usage.used();
                 status.put("rrd/" + KEY + place, (value + "\0").getBytes(UTF_8));
                 published.put(place, value);

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.snapshot.ReplicaSnapshot;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
@@ -33,6 +34,7 @@ import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 import org.quorate.tree.TreeListener;
 import org.quorate.tree.TreeLock;
+import org.quorate.tree.TreeSnapshot;
 import org.quorate.tree.TreeStatus;
 import org.quorate.tree.TreeWatch;
 
@@ -141,6 +143,11 @@ public class MemoryTree implements ClusterTree {
     }
 
     // ---- reads
+
+    @Override
+    public TreeSnapshot snapshot() {
+        return new ReplicaSnapshot(tree);
+    }
 
     @Override
     public int maxFileBytes() {

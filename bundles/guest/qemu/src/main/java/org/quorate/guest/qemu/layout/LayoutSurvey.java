@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,11 +20,10 @@ import org.quorate.guest.qemu.config.Layout;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
-import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeException;
 
 /**
@@ -108,19 +108,14 @@ public final class LayoutSurvey {
 
     private List<Vm> unrecorded() throws TreeException {
         var vms = new ArrayList<Vm>();
-        for (var node : children("nodes")) {
-            if (tree.has(SURVEYED + "/" + node)) {
-                continue;
-            }
-            for (var name : children("nodes/" + node + "/qemu-server")) {
-                if (name.matches("[1-9][0-9]{0,8}\\.conf")) {
-                    long id = Long.parseLong(name.replace(".conf", ""));
-                    var path = GuestType.QEMU.path(node, id);
-                    var config = GuestConfig.parse(path, GuestType.QEMU, tree.content(path));
-                    var vm = new Vm(id, node, config.current().asText());
-                    if (!hasRecord(vm)) {
-                        vms.add(vm);
-                    }
+        var surveyed = new HashMap<String, Boolean>();
+        for (var guest : ClusterView.of(tree).guests().all()) {
+            if (guest.type() == GuestType.QEMU
+                    && !surveyed.computeIfAbsent(guest.node(), node -> tree.has(SURVEYED + "/" + node))) {
+                var vm = new Vm(
+                        guest.id(), guest.node(), guest.config().current().asText());
+                if (!hasRecord(vm)) {
+                    vms.add(vm);
                 }
             }
         }
@@ -133,13 +128,5 @@ public final class LayoutSurvey {
         } catch (IOException _) {
             return true; // The next start reports the invalid record.
         }
-    }
-
-    private List<String> children(String directory) throws TreeException {
-        return tree.has(directory) && tree.entry(directory).kind() == TreeEntry.Kind.DIRECTORY
-                ? tree.list(tree.entry(directory).inode()).stream()
-                        .map(TreeEntry::name)
-                        .toList()
-                : List.of();
     }
 }

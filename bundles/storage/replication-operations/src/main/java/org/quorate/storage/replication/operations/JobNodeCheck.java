@@ -30,7 +30,7 @@ public final class JobNodeCheck implements HealthCheck {
     @Override
     public List<Finding> check() {
         var names = nodes.nodes().stream().map(ClusterNode::name).collect(Collectors.toSet());
-        return ReplicationConfig.parse(files.read(ReplicationConfig.FILE)).unknownNodes(names).stream()
+        return files.view().replication().unknownNodes(names).stream()
                 .map(problem -> Finding.ofCluster(
                         Severity.WARNING,
                         ReplicationConfig.FILE + ":" + problem.line() + ": " + problem.message(),

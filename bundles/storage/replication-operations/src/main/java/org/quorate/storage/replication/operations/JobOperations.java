@@ -92,7 +92,7 @@ public final class JobOperations implements OperationProvider {
     @Command(value = "replication|pvesr list", view = "table")
     @Allowed(Allowed.USERS)
     public List<Job> list(Caller caller) {
-        var config = ReplicationConfig.parse(files.read(ReplicationConfig.FILE));
+        var config = files.view().replication();
         return config.jobs().stream()
                 .filter(job -> caller.may("VM.Audit", "/vms/" + job.guest()))
                 .map(job -> Job.of(config, job))
@@ -105,7 +105,7 @@ public final class JobOperations implements OperationProvider {
     @Command("pvesr read {id}")
     @Allowed(value = "VM.Audit", path = JobId.GUEST)
     public Job read(@Field("job ID, such as 100-0") JobId id) {
-        var config = ReplicationConfig.parse(files.read(ReplicationConfig.FILE));
+        var config = files.view().replication();
         return Job.of(config, id.in(config));
     }
 

@@ -100,7 +100,7 @@ public final class RunOperations implements OperationProvider {
     @Command("replication state {id}")
     @Allowed(value = "VM.Audit", path = JobId.GUEST)
     public Status status(@Field("job ID, such as 100-0") JobId id) throws StorageException {
-        id.in(ReplicationConfig.parse(files.read(ReplicationConfig.FILE)));
+        id.in(files.view().replication());
         return statuses()
                 .filter(status -> status.job.id().equals(id.text()))
                 .findFirst()
@@ -140,7 +140,7 @@ public final class RunOperations implements OperationProvider {
 
     /** Leaves the feature idle while there are no jobs. */
     private Stream<Status> statuses() throws StorageException {
-        var config = ReplicationConfig.parse(files.read(ReplicationConfig.FILE));
+        var config = files.view().replication();
         return config.jobs().isEmpty()
                 ? Stream.empty()
                 : service().status().stream().flatMap(state -> describe(config, state).stream());
