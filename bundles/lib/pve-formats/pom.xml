@@ -20,5 +20,10 @@
       <groupId>org.quorate</groupId>
       <artifactId>org.quorate.spi</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.plugin.kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -46,10 +46,10 @@ record Pve2Load(Path scripts, ChildProcesses children) {
     KeyValues run(QuorateNodes cluster, int seconds) throws StartException, InterruptedException {
         cluster.stop();
         var pid = Long.toString(cluster.launch(1, ISOLATED, List.of("--ipc")).pid());
-        // Only a node that has started is certain to be in its own namespace.
+
         Poll.until("n1 serves pve2", () -> {
             cluster.checkAlive();
-            return cluster.succeeds(1, "tree:status") && listens(pid);
+            return listens(pid);
         });
         cluster.awaitQuiet();
         var output = children.run(
@@ -73,7 +73,9 @@ record Pve2Load(Path scripts, ChildProcesses children) {
     private static boolean listens(String pid) throws StartException {
         var sockets = Path.of("/proc", pid, "net/unix");
         try {
-            return Files.readString(sockets, ISO_8859_1).contains("@pve2");
+            // Until the process has entered its namespace, it sees the sockets of this machine.
+            return !Files.isSameFile(Path.of("/proc", pid, "ns/net"), Path.of("/proc/self/ns/net"))
+                    && Files.readString(sockets, ISO_8859_1).contains("@pve2");
         } catch (IOException e) {
             throw StartException.environment(sockets + ": " + IoErrors.describe(e));
         }

@@ -2,8 +2,11 @@ package org.quorate.clusterfs.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -62,5 +65,44 @@ class PersistentMapTest {
         }
         assertThat(map.get(77_777)).isEqualTo(77_777);
         assertThat(map.height()).isLessThanOrEqualTo(24); // 1.44 log2(100 000)
+    }
+
+    @Test
+    void theDifferenceOfTwoMapsIsFoundWithoutVisitingWhatTheyShare() {
+        var random = new Random(3);
+        var compared = new AtomicInteger();
+        record Key(int number, AtomicInteger compared) implements Comparable<Key> {
+            @Override
+            public int compareTo(Key other) {
+                compared.incrementAndGet();
+                return Integer.compare(number, other.number);
+            }
+        }
+        var map = PersistentMap.<Key, Object>empty();
+        for (int round = 0; round < 300; round++) {
+            var before = map;
+            int changes = round == 1 ? 20_000 : random.nextInt(6);
+            for (int change = 0; change < changes; change++) {
+                var key = new Key(random.nextInt(10_000), compared);
+                map = random.nextInt(3) == 0 ? map.without(key) : map.with(key, new Object());
+            }
+            var expected = new HashSet<>();
+            before.values().forEach(expected::add);
+            map.values().forEach(value -> {
+                if (!expected.remove(value)) {
+                    expected.add(value);
+                }
+            });
+
+            var forward = new ArrayList<>();
+            var backward = new HashSet<>();
+            compared.set(0);
+            map.forEachDifference(before, forward::add);
+            assertThat(compared.get()).isLessThanOrEqualTo(50 * changes);
+            before.forEachDifference(map, backward::add);
+
+            assertThat(forward).hasSameSizeAs(expected);
+            assertThat(new HashSet<>(forward)).isEqualTo(expected).isEqualTo(backward);
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,9 @@ class NodeMeasurementsTest {
     private final ClusterStatus status = (ClusterStatus) Proxy.newProxyInstance(
             ClusterStatus.class.getClassLoader(),
             new Class<?>[] {ClusterStatus.class},
-            (_, method, words) ->
-                    method.getName().equals("put") ? put((String) words[0], (byte[]) words[1]) : measured);
+            (_, method, words) -> method.getName().equals("put")
+                    ? put((String) words[0], (byte[]) words[1])
+                    : Optional.ofNullable(measured.get(words[0])));
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

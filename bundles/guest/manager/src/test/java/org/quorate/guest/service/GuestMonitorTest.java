@@ -21,19 +21,27 @@ class GuestMonitorTest {
     private final TestNode node;
     private final GuestMonitor monitor;
     private final Map<String, String> published = new TreeMap<>();
+    private int puts;
+    private int membership;
+    private long seconds = 5;
 
     GuestMonitorTest(@TempDir Path root) throws IOException {
         node = new TestNode(root);
         node.vm(100, "ide0: local:100/a.raw", "memory: 1", "name: a:b");
         var status = TestNode.fake(ClusterStatus.class, (method, arguments) -> {
             if (method.equals("put")) {
+                puts++;
                 published.put(
                         ((String) arguments[0]).substring("rrd/".length()),
                         new String((byte[]) arguments[1], UTF_8).replace("\0", ""));
             }
-            return new TreeMap<>(published);
+            return switch (method) {
+                case "version" -> membership;
+                case "measurement" -> Optional.ofNullable(published.get(arguments[0]));
+                default -> new TreeMap<>(published);
+            };
         });
-        var clock = InstantSource.fixed(Instant.ofEpochSecond(5));
+        InstantSource clock = () -> Instant.ofEpochSecond(seconds);
         monitor = new GuestMonitor(
                 node.host,
                 new GuestMeasurements(() -> Optional.of(status), clock),
@@ -136,5 +144,39 @@ class GuestMonitorTest {
                 .singleElement()
                 .asString()
                 .contains("VM 101 is incomplete", "qm destroy 101 --skiplock 1");
+    }
+
+    /** Polls after ten seconds, and returns the number of measurements that were sent. */
+    private int round() {
+        puts = 0;
+        seconds += 10;
+        monitor.pollAll();
+        return puts;
+    }
+
+    @Test
+    void aStoppedGuestIsPublishedOnlyWhenThatIsNeeded() throws Exception {
+        for (int id = 101; id <= 1060; id++) {
+            node.vm(id, "memory: 1");
+        }
+        node.power(100, "start");
+        assertThat(round()).isEqualTo(961);
+
+        // Each of the 960 is renewed once in four minutes, before it expires, and the running guest in every round.
+        for (int round = 0; round < 24; round++) {
+            assertThat(round()).isEqualTo(1 + 960 / 24);
+        }
+        assertThat(published.values()).allMatch(text -> Long.parseLong(text.split(":", -1)[4]) > seconds - 240);
+
+        node.vm(101, "name: renamed");
+        published.put("pve-vm-9.0/102", published.get("pve-vm-9.0/100")); // a late message of its previous node
+        published.remove("pve-vm-9.0/103");
+        round();
+        assertThat(published.get("pve-vm-9.0/101")).startsWith("0:renamed:stopped:");
+        assertThat(published.get("pve-vm-9.0/102")).contains(":stopped:");
+        assertThat(published.get("pve-vm-9.0/103")).contains(":stopped:");
+
+        membership++; // a node that has joined has no measurements
+        assertThat(round()).isEqualTo(961);
     }
 }

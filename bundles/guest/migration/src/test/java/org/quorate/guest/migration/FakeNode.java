@@ -33,6 +33,7 @@ import org.quorate.inventory.ClusterNode;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeHome;
 import org.quorate.peer.Peers;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.guest.Replicas;
 import org.quorate.storage.SpaceGuard;
@@ -253,6 +254,12 @@ final class FakeNode {
                         yield cluster.step(name + " sync")
                                 ? CompletableFuture.failedFuture(new TreeException(TreeError.EACCES, "no quorum"))
                                 : CompletableFuture.completedFuture(cluster.version);
+                    }
+                    case "snapshot" -> {
+                        var copy = new MemoryTree();
+                        copy.texts().putAll(cluster.files);
+                        copy.texts().put(guest, cluster.configuration());
+                        yield copy.snapshot();
                     }
                     case "has" -> guest.equals(arguments[0]);
                     case "content", "contentOrEmpty" ->

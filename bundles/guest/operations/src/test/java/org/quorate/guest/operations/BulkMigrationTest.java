@@ -1,6 +1,5 @@
 package org.quorate.guest.operations;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,6 +34,7 @@ import org.quorate.inventory.NodeDirectory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.DirectCalls;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
@@ -172,7 +172,11 @@ class BulkMigrationTest {
     private Object answer(String method, Object[] arguments) throws Exception {
         return switch (method) {
             case "Demands.find" -> Optional.of(fake((Class<?>) arguments[0]));
-            case "ClusterTree.contentOrEmpty" -> datacenter.getBytes(UTF_8);
+            case "ClusterTree.snapshot" -> {
+                var tree = new MemoryTree();
+                tree.texts().put("datacenter.cfg", datacenter);
+                yield tree.snapshot();
+            }
             case "NodeDirectory.find" ->
                 Optional.of((String) arguments[0])
                         .filter(name -> name.matches("n[123]"))

@@ -1,6 +1,5 @@
 package org.quorate.guest.operations;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,14 +20,12 @@ import org.quorate.inventory.Inventory;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.DirectCalls;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.command.ProgramResult;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
 
 class GuestCommandsTest {
     private static final Upid UPID = new Upid("n1", 1, 1, 1, "qmstart", "100", "root@pam");
@@ -66,6 +63,9 @@ class GuestCommandsTest {
 
     private DirectCalls operations() {
         InvocationHandler service = (_, method, arguments) -> {
+            if (method.getName().equals("mayRun")) {
+                return Optional.empty();
+            }
             if (method.getName().equals("activity")) {
                 return Optional.of(new GuestActivity(4711, "running", Map.of()))
                         .filter(_ -> arguments[0].equals("qemu"));
@@ -75,16 +75,15 @@ class GuestCommandsTest {
         };
         var inventory = fake(
                 Inventory.class,
-                (_, method, arguments) -> method.getName().equals("guests")
-                        ? GUESTS
-                        : GUESTS.stream()
-                                .filter(guest -> arguments[0].equals(guest.id()))
-                                .findFirst());
-        var tree = fake(
-                ClusterTree.class,
-                (_, _, arguments) -> Optional.ofNullable(FILES.get(arguments[0]))
-                        .orElseThrow(() -> new TreeException(TreeError.ENOENT, "no such file"))
-                        .getBytes(UTF_8));
+                (proxy, method, arguments) -> method.isDefault()
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                        : method.getName().equals("guests")
+                                ? GUESTS
+                                : GUESTS.stream()
+                                        .filter(guest -> arguments[0].equals(guest.id()))
+                                        .findFirst());
+        var tree = new MemoryTree();
+        tree.texts().putAll(FILES);
         var demands = fake(
                 Demands.class,
                 (_, _, type) -> Optional.of(type[0].equals(Tasks.class) ? tasks() : fake((Class<?>) type[0], service)));

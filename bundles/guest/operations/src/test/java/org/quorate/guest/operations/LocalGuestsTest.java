@@ -1,6 +1,5 @@
 package org.quorate.guest.operations;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +8,12 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +26,10 @@ import org.quorate.guest.Guests;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.node.demand.Demands;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.Vmid;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.TreeError;
-import org.quorate.tree.TreeException;
 
 class LocalGuestsTest {
     private static final Target VM = new Target(RootCaller::new, new Vmid(100));
@@ -59,11 +59,8 @@ class LocalGuestsTest {
                 Optional.empty(),
                 Optional.empty(),
                 metrics);
-        var tree = fake(
-                ClusterTree.class,
-                (_, _, arguments) -> Optional.ofNullable(files.get(arguments[0]))
-                        .orElseThrow(() -> new TreeException(TreeError.ENOENT, "no such file"))
-                        .getBytes(UTF_8));
+        var tree = new MemoryTree();
+        tree.texts().putAll(files);
         return new LocalGuests(
                 GuestType.QEMU,
                 node,
@@ -164,5 +161,41 @@ class LocalGuestsTest {
         assertThatThrownBy(() -> guests("n2", "unknown", Map.of()).read(VM))
                 .hasMessage(
                         "Configuration file 'nodes/n2/qemu-server/100.conf' does not exist; use /nodes/n1/qemu/100");
+    }
+
+    @Test
+    void aListQueriesOnlyTheGuestsThatMayRun() throws Exception {
+        var tree = new MemoryTree();
+        var listed = new ArrayList<Guest>();
+        Optional<String> none = Optional.empty();
+        for (long id = 100; id < 1100; id++) {
+            tree.texts().put(GuestType.QEMU.path("n1", id), "cores: 2\n");
+            listed.add(
+                    new Guest(id, "qemu", "n1", "running", none, Optional.empty(), none, none, none, none, Map.of()));
+        }
+        var queried = new CopyOnWriteArrayList<Object>();
+        service = fake(Guests.class, (_, method, arguments) -> {
+            if (method.getName().equals("mayRun")) {
+                return Optional.of(Set.of(500L, 600L));
+            }
+            queried.add(arguments[1]);
+            return Optional.of(new GuestActivity(7, "running", Map.of())).filter(_ -> arguments[1].equals(500L));
+        });
+        var guests = new LocalGuests(
+                GuestType.QEMU,
+                "n1",
+                fake(Inventory.class, (_, _, _) -> listed),
+                tree,
+                services,
+                new GuestProcesses(root));
+
+        var list = guests.list(new RootCaller());
+
+        assertThat(list).extracting(local -> local.guest().id()).hasSize(1000).isSorted();
+        assertThat(list)
+                .filteredOn(local -> !local.summary().status().equals("stopped"))
+                .extracting(local -> local.guest().id())
+                .containsExactly(500L);
+        assertThat(queried).containsExactly(500L, 600L);
     }
 }

@@ -2,10 +2,12 @@ package org.quorate.ha.control;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ha.HaActivity;
 import org.quorate.ha.HaRefusedException;
 import org.quorate.ha.HaStatus;
@@ -25,6 +27,7 @@ import org.quorate.tree.TreeException;
  */
 public final class Controller {
     private static final long NO_RING = -1;
+    private static final Duration MAX_REST = Duration.ofSeconds(10);
 
     private final Place self;
     private final HaStore store;
@@ -41,6 +44,7 @@ public final class Controller {
     private final LocalServices local;
     private final Optional<SelfFence> selfFence;
     private final StatusView view;
+    private final Rest rest;
 
     private volatile StartGate gate = StartGate.OPEN;
     private volatile boolean takesPart;
@@ -97,6 +101,7 @@ public final class Controller {
         this.local = services;
         this.selfFence = ports.watchdog().map(device -> new SelfFence(device, settings.lease(), ports, services));
         this.view = new StatusView(self.node(), ports, wanted, master, fences, ownership, heartbeats);
+        this.rest = new Rest(ports, Collections.min(List.of(settings.monitor(), MAX_REST)));
         this.quorateNanos = host.nanos();
         this.contestedNanos = quorateNanos;
     }
@@ -214,6 +219,41 @@ public final class Controller {
         }
         wanted.saveRules();
         startup.update(partition);
+        long began = host.nanos();
+        var inputs = restInputs(partition, plan, claims);
+        if (rest.continues(inputs, began) && local.isQuiet()) {
+            return;
+        }
+        rest.end();
+        if (pass(partition, plan, claims)) {
+            rest.passed(inputs, began);
+        }
+    }
+
+    /** Returns null while this node is in any state but the ordinary one. */
+    private Rest.@Nullable Inputs restInputs(Partition partition, Plan plan, Map<String, List<Claim>> claims) {
+        boolean ordinary = takesPart
+                && shutdown.isEmpty()
+                && gate.hold().isEmpty()
+                && gate.waiting().isEmpty()
+                && watchdogProblem.isEmpty()
+                && plan.disarm().isEmpty()
+                && !wanted.areRulesPending()
+                && selfFence
+                        .filter(fence -> fence.isOver() || end != 0 && fence.isDue())
+                        .isEmpty();
+        return ordinary
+                ? rest.read(
+                        partition,
+                        plan,
+                        claims,
+                        List.of(wanted.resources(), wanted.rules(), guests.types(), fences.unfencing(), gate))
+                : null;
+    }
+
+    /** Performs this node's duties for all services, and those of the master. Returns false if it has ended early. */
+    private boolean pass(Partition partition, Plan plan, Map<String, List<Claim>> claims)
+            throws TreeException, InterruptedException {
         boolean responsible = local.track(wanted.resources().keySet(), claims);
         if (shutdown.equals(Optional.of(Departure.MIGRATE)) && !isEvacuating(plan, claims)) {
             departing = true;
@@ -223,7 +263,7 @@ public final class Controller {
             publish(partition);
             takesPart = true;
             departed = left;
-            return;
+            return false;
         }
         var exclusiveFor = Duration.ofNanos(host.nanos() - contestedNanos);
         evaluateGate(partition, exclusiveFor);
@@ -236,13 +276,13 @@ public final class Controller {
             releaseEarlierBoots(claims);
             takesPart = true;
             host.wake();
-            return;
+            return false;
         }
         if (host.partition().ring() != ring) {
-            return; // the files may already be those of the next ring
+            return false; // the files may already be those of the next ring
         }
         if (releaseEarlierBoots(claims)) {
-            return; // a release changes the files, which triggers the next poll
+            return false; // a release changes the files, which triggers the next poll
         }
         if (hasPublishedShorterLease()) {
             publish(partition); // before a service starts
@@ -258,6 +298,7 @@ public final class Controller {
             selfFence.ifPresent(SelfFence::stop);
         }
         master.follow(partition, plan, claims, gate, exclusiveFor);
+        return true;
     }
 
     private void evaluateGate(Partition partition, Duration exclusiveFor) {

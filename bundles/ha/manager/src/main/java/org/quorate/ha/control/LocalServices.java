@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,6 +52,9 @@ final class LocalServices {
     /** When the stopped guests were last queried together. Guarded by this. */
     private long queriedNanos;
 
+    /** Until when no call is due; empty if a service needs attention. Guarded by this. */
+    private OptionalLong quietUntilNanos = OptionalLong.empty();
+
     private static final class Known {
         LocalState state = LocalState.UNKNOWN;
 
@@ -73,6 +77,9 @@ final class LocalServices {
 
         /** Whether the call under way was aborted, so that its result says nothing. */
         boolean aborted;
+
+        /** Whether a poll has skipped the service because of the call under way. */
+        boolean skipped;
 
         /** The timeout of the guest's stop that is under way. */
         long stopSeconds;
@@ -198,6 +205,35 @@ final class LocalServices {
             }
             host.sendHeartbeat(); // many claims can take longer than the timeout
         }
+        noteQuiet();
+    }
+
+    private synchronized void noteQuiet() {
+        long now = host.nanos();
+        long left = SELDOM * intervalNanos;
+        for (var service : services.entrySet()) {
+            var known = service.getValue();
+            boolean steady = known.state.report().orElse(null) instanceof Report.Running
+                    || known.state.report().orElse(null) instanceof Report.Stopped;
+            // A monitor that finds a change ends the quiet.
+            if (known.call == Duty.NONE && steady) {
+                left = Math.min(left, pause(service.getKey(), Duty.NONE, known.state));
+            } else if (known.call == null && steady && (known.state.isRunning() || !known.state.mayRun())) {
+                long pause = known.isIdleGuest()
+                        ? (SELDOM - 1) * intervalNanos
+                        : pause(service.getKey(), Duty.NONE, known.state);
+                left = Math.min(left, pause - (now - known.calledNanos));
+            } else {
+                quietUntilNanos = OptionalLong.empty();
+                return;
+            }
+        }
+        quietUntilNanos = OptionalLong.of(now + left);
+    }
+
+    /** Returns whether no service has changed its state since the last {@link #follow}, and no call is due. */
+    synchronized boolean isQuiet() {
+        return quietUntilNanos.isPresent() && host.nanos() - quietUntilNanos.getAsLong() < 0;
     }
 
     /**
@@ -293,6 +329,7 @@ final class LocalServices {
             known.state = LocalState.UNKNOWN;
             known.call = null;
             known.aborted = false;
+            quietUntilNanos = OptionalLong.empty();
         }
         host.wake();
     }
@@ -369,6 +406,7 @@ final class LocalServices {
     /** Returns null while a call is under way. */
     synchronized @Nullable LocalState idle(String id) {
         var known = known(id);
+        known.skipped |= known.call != null;
         return known.call == null ? known.state : null;
     }
 
@@ -383,6 +421,7 @@ final class LocalServices {
      * @param force whether guests are stopped at once instead of shut down
      */
     synchronized boolean end(Map<String, List<Claim>> claims, boolean force) {
+        quietUntilNanos = OptionalLong.empty();
         claims.forEach((id, each) -> own(each).ifPresent(claim -> known(id).claimed = claim.options()));
         boolean any = false;
         for (var id : List.copyOf(services.keySet())) {
@@ -511,6 +550,12 @@ final class LocalServices {
             } else if (known.state.isRunning() && known.calledNanos - known.sinceNanos > SETTLED_NANOS) {
                 known.state = known.state.settled();
             }
+            // With hundreds of running services, a poll after each uneventful monitor would keep the thread busy.
+            if (duty == Duty.NONE && known.state.equals(before) && !known.skipped) {
+                return;
+            }
+            known.skipped = false;
+            quietUntilNanos = OptionalLong.empty();
         }
         host.wake();
     }

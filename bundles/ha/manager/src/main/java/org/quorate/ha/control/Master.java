@@ -246,10 +246,8 @@ final class Master {
 
     private static Set<String> fenced(Plan plan, Predicate<String> counts) {
         return plan.services().entrySet().stream()
-                .filter(service -> counts.test(service.getKey()))
-                .map(Map.Entry::getValue)
-                .filter(assignment -> assignment.state() == ServiceState.FENCE)
-                .map(Assignment::node)
+                .filter(service -> service.getValue().state() == ServiceState.FENCE && counts.test(service.getKey()))
+                .map(service -> service.getValue().node())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -10,7 +10,6 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.io.ByteArrayInputStream;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -303,8 +302,8 @@ final class Documents {
                 object.getBoolean("ready", false),
                 object.getString("boot", ""),
                 number(object, END),
-                Collections.unmodifiableMap(reports),
-                Collections.unmodifiableMap(answers),
+                Map.copyOf(reports),
+                Map.copyOf(answers),
                 new NodeDocument.Startup(
                         number(object, "ring"),
                         number(object, "lease"),

@@ -162,14 +162,19 @@ final class OptionCheck {
     HaStatus annotate(HaStatus status) {
         var known = problems;
         var services = status.services().stream()
-                .map(service -> new HaService(
-                        service.id(),
-                        service.state(),
-                        service.node(),
-                        service.requested(),
-                        Stream.of(missingPlugin(service), service.problem(), known.getOrDefault(service.id(), ""))
-                                .filter(text -> !text.isEmpty())
-                                .collect(Collectors.joining("; "))))
+                .map(service -> service.state() != ServiceState.RECOVERY && !known.containsKey(service.id())
+                        ? service
+                        : new HaService(
+                                service.id(),
+                                service.state(),
+                                service.node(),
+                                service.requested(),
+                                Stream.of(
+                                                missingPlugin(service),
+                                                service.problem(),
+                                                known.getOrDefault(service.id(), ""))
+                                        .filter(text -> !text.isEmpty())
+                                        .collect(Collectors.joining("; "))))
                 .toList();
         return new HaStatus(status.master(), status.nodes(), services, status.problem());
     }

@@ -99,6 +99,11 @@ final class TestCluster {
         boolean lacksHa;
         boolean stopsFail;
         boolean armed;
+        int guestCalls;
+        int wakes;
+
+        /** Counts the passes over all services. */
+        int passes;
 
         /** The methods of the watchdog that fail. */
         Set<String> watchdogFaults = Set.of();
@@ -183,7 +188,9 @@ final class TestCluster {
         public void log(Level level, String message) {}
 
         @Override
-        public void wake() {}
+        public void wake() {
+            wakes++;
+        }
 
         @Override
         public Partition partition() {
@@ -241,11 +248,13 @@ final class TestCluster {
 
         @Override
         public boolean isAwaited(String service) {
+            passes += service.equals("vm:100") ? 1 : 0;
             return false;
         }
 
         @Override
         public void begin(Duty duty, String service, Map<String, String> options, Consumer<ResourceAnswer> done) {
+            guestCalls += locations.containsKey(service) ? 1 : 0;
             if (duty == Duty.START) {
                 assertThat(guests.lacks(service))
                         .as("a start of %s without storage", service)

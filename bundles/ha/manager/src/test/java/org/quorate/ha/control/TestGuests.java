@@ -1,6 +1,8 @@
 package org.quorate.ha.control;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +41,13 @@ final class TestGuests implements Ports.Guests {
     @Override
     public Optional<String> location(String service) {
         return Optional.ofNullable(locations.get(service));
+    }
+
+    @Override
+    public void findStopped(Collection<String> services, Consumer<Set<String>> done) {
+        var stopped = new HashSet<>(services);
+        stopped.removeAll(node.services);
+        later.execute(() -> done.accept(stopped));
     }
 
     @Override

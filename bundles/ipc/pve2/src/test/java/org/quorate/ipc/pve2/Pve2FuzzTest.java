@@ -17,12 +17,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.ipc.Credentials;
 import org.quorate.ipc.IpcClient;
 import org.quorate.node.NodeIdentity;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeSnapshot;
 
 /** Whatever a client sends, it gets one well-formed reply, and a read-only client neither changes anything nor sees a secret. */
 class Pve2FuzzTest {
@@ -63,7 +65,14 @@ class Pve2FuzzTest {
             "\u00ff");
 
     private final List<ByteBuffer> replies = new ArrayList<>();
+    private final TreeSnapshot snapshot = snapshot();
     private int changes;
+
+    private static TreeSnapshot snapshot() {
+        var tree = new MemoryTree();
+        tree.texts().putAll(FILES);
+        return tree.snapshot();
+    }
 
     private <T> T fake(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
@@ -81,6 +90,7 @@ class Pve2FuzzTest {
                                 1,
                                 0,
                                 0);
+                    case "snapshot" -> snapshot;
                     case "path", "value" -> Optional.empty();
                     case "put", "log" -> changes++;
                     case "nodes", "newest" -> List.of();

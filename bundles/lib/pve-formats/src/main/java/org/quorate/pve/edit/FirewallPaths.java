@@ -2,6 +2,7 @@ package org.quorate.pve.edit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -12,8 +13,15 @@ public final class FirewallPaths {
 
     /** Returns the sorted paths that end with {@code .fw} in the root, in {@code firewall} and in the nodes' directories. */
     public static List<String> find(ClusterTree tree) throws TreeException {
+        return Stream.concat(outsideDirectory(tree).stream(), children(tree, "firewall").stream())
+                .filter(path -> path.endsWith(".fw"))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns those of the paths that are not in {@code firewall}, which can have a file for each guest. */
+    public static List<String> outsideDirectory(ClusterTree tree) throws TreeException {
         var paths = new ArrayList<>(children(tree, ""));
-        paths.addAll(children(tree, "firewall"));
         for (var node : children(tree, "nodes")) {
             paths.addAll(children(tree, node));
         }

@@ -46,6 +46,9 @@ public record StorageDefinition(Section section) {
 
     /** The words of a comment must not become nodes or content types. */
     private Section withoutComments() {
+        if (section.properties().values().stream().noneMatch(value -> value.contains("#"))) {
+            return section;
+        }
         var values = new TreeMap<>(section.properties());
         values.replaceAll((_, value) -> COMMENT.split(value, 2)[0].strip());
         return new Section(section.line(), type(), id(), values, section.keyLines());

@@ -9,20 +9,22 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.pve.formats.GuestType;
 
 /** The configuration files of all guests at one moment, so a guest that is moving is on exactly one node. Lists are ordered by ID. Immutable. */
 public final class GuestIndex {
-    static final GuestIndex EMPTY = new GuestIndex(new TreeMap<>());
+    static final GuestIndex EMPTY = new GuestIndex(new TreeMap<>(), new ConcurrentHashMap<>());
 
     private final NavigableMap<GuestPath, GuestEntry> entries;
     private final Lazy<List<GuestEntry>> all = new Lazy<>(this::collectGuests);
     private final Lazy<Map<String, List<GuestEntry>>> byNode = new Lazy<>(this::groupByNode);
-    private final Map<GuestType, Map<String, String>> locations = new ConcurrentHashMap<>();
+    private final Map<GuestType, Map<String, String>> locations;
 
-    private GuestIndex(NavigableMap<GuestPath, GuestEntry> entries) {
+    private GuestIndex(NavigableMap<GuestPath, GuestEntry> entries, Map<GuestType, Map<String, String>> locations) {
         this.entries = entries;
+        this.locations = locations;
     }
 
     static boolean isGuestFile(String path) {
@@ -39,7 +41,9 @@ public final class GuestIndex {
                             .map(file -> new GuestEntry(path, file, previous))
                             .orElse(null));
         }
-        return new GuestIndex(next);
+        boolean samePaths = next.size() == entries.size()
+                && changes.stream().allMatch(change -> change.file().isPresent());
+        return new GuestIndex(next, samePaths ? locations : new ConcurrentHashMap<>());
     }
 
     /** Returns every file that looks like a guest's, including stray copies and the containers of OpenVZ. */
@@ -57,14 +61,22 @@ public final class GuestIndex {
 
     /** Returns the guest with an ID. A stray copy counts only if no listed file has the ID. */
     public Optional<GuestEntry> find(long id) {
-        return files(id).stream().filter(GuestEntry::isUsable).findFirst();
+        return first(id, _ -> true);
     }
 
     /** Returns a guest's file in the directory of a node. */
     public Optional<GuestEntry> find(GuestType type, String node, long id) {
-        return files(id).stream()
-                .filter(entry -> entry.type() == type && entry.node().equals(node) && entry.isUsable())
-                .findFirst();
+        return first(id, entry -> entry.type() == type && entry.node().equals(node));
+    }
+
+    /** Uses no stream, which would first count the range. */
+    private Optional<GuestEntry> first(long id, Predicate<GuestEntry> test) {
+        for (var entry : files(id)) {
+            if (entry.isUsable() && test.test(entry)) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the guest that {@link #find(long)} has for each ID. */

@@ -71,7 +71,7 @@ public final class Recorder implements TimeSeries {
     }
 
     private void sample() {
-        averages.add(Measurement.ofActive(status.measurements()));
+        averages.add(Measurement.all(status.measurements()));
         var observed = ring;
         if (observed != null) {
             var state = observed.status();

@@ -147,7 +147,7 @@ public final class Exporter implements HealthCheck {
 
     private List<Point> points() throws IOException {
         var points = new ArrayList<Point>();
-        for (var measurement : Measurement.ofActive(status.measurements())) {
+        for (var measurement : Measurement.all(status.measurements())) {
             if (measurement.kind() == Kind.NODE && measurement.name().equals(own.node())) {
                 points.addAll(own.ofNode(measurement));
             }

@@ -15,15 +15,8 @@ import java.util.regex.Pattern;
 public record Measurement(Kind kind, String name, Map<String, Double> values) {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,20}([.][0-9]{1,30})?([eE][-+]?[0-9]{1,2})?");
 
-    /** Parses the measurements of {@code ClusterStatus}, and omits the keys of other kinds. */
+    /** Parses the measurements of {@code ClusterStatus}. Omits the keys of other kinds, and stopped guests, of which there can be thousands. */
     public static List<Measurement> all(Map<String, String> published) {
-        return published.entrySet().stream()
-                .flatMap(entry -> parse(entry.getKey(), entry.getValue()).stream())
-                .toList();
-    }
-
-    /** Does the same as {@link #all}, but omits stopped guests. They use nothing, and can outnumber the others by thousands. */
-    public static List<Measurement> ofActive(Map<String, String> published) {
         var active = new ArrayList<Measurement>();
         published.forEach((key, text) -> {
             if (!isOfStoppedGuest(key, text)) {

@@ -152,4 +152,14 @@ class ArchivesTest {
                 .containsExactly(
                         new Measurement(Kind.STORAGE, "n1/local", Map.of("time", 1.0, "total", 8.0, "used", 2.0)));
     }
+
+    @Test
+    void aStoppedGuestIsNotArchived() {
+        assertThat(Measurement.all(Map.of(
+                        "pve-vm-9.0/100", "0:web:stopped:0:5:2:U:1024",
+                        "pve2.3-vm/101", "0::stopped:0:5:2:U:1024",
+                        "pve-vm-9.0/102", "9:stopped:paused:0:5:2:U:1024")))
+                .extracting(Measurement::name)
+                .containsExactly("102");
+    }
 }

@@ -4,20 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
-import org.quorate.access.UserConfig;
 import org.quorate.inventory.Guest;
 import org.quorate.inventory.Storage;
 import org.quorate.inventory.Zone;
 import org.quorate.plugin.kit.MemoryTree;
+import org.quorate.pve.view.ClusterView;
 
 class InventoryTest {
-    private final Map<String, String> files = new HashMap<>(Map.of(".vmlist", """
-            {"version": 1, "ids": {"100": {"node": "n1", "type": "qemu", "version": 1},
-                                   "101": {"node": "n2", "type": "lxc", "version": 1}}}
-            """));
+    private final Map<String, String> files = new HashMap<>(
+            Map.of("nodes/n1/qemu-server/100.conf", "", "nodes/n2/lxc/101.conf", "", "nodes/n1.old/lxc/102.conf", ""));
     private final Map<String, String> measured = new HashMap<>();
 
     private static final Caller ROOT = new User(true, Set.of());
@@ -45,10 +44,10 @@ class InventoryTest {
     private ResourceReader inventory(String accounts) {
         var tree = new MemoryTree();
         tree.texts().putAll(files);
+        tree.texts().put("user.cfg", accounts);
         return new ResourceReader(
-                new ClusterFiles(tree),
-                UserConfig.parse(accounts),
-                new Measurements(measured),
+                ClusterView.of(tree),
+                new Measurements(key -> Optional.ofNullable(measured.get(key))),
                 Map.of("n1", true, "n2", false));
     }
 
@@ -58,7 +57,9 @@ class InventoryTest {
                 "nodes/n1/qemu-server/100.conf", "#a note\nname: web\ntags: a;b\nlock: backup\n\n[old]\nname: shop\n");
         files.put("ha/manager_status", "{\"service_status\":{\"vm:100\":{\"node\":\"n1\",\"state\":\"started\"}}}");
         measured.put("pve-vm-9.0/100", "10:web:running:0:1800000000:2:0.1:1024:512:0:0:0:0:0:0:600");
-        var guest = inventory("pool:shop:our shop:100,7:local:\n").guests(ROOT).getFirst();
+        var guest = inventory("pool:shop:our shop:100,7:local:\n")
+                .guests(ROOT, _ -> true)
+                .getFirst();
         assertThat(guest.name()).contains("web");
         assertThat(guest.status()).isEqualTo("running");
         assertThat(guest.tags()).contains("a;b");
@@ -73,7 +74,7 @@ class InventoryTest {
         files.put("storage.cfg", "dir: local\n\tpath /srv\n\tcontent iso,backup\n\n");
         measured.put("pve-vm-9.0/101", "10:db:running:0:1800000000:2:0.1:1024:512");
         measured.put("pve-storage-9.0/n2/local", "1800000000:4096:1024");
-        var guest = inventory("").guests(ROOT).getLast();
+        var guest = inventory("").guests(ROOT, _ -> true).getLast();
         assertThat(guest.status()).isEqualTo("unknown");
         assertThat(guest.metrics()).containsEntry("maxmem", 1024L).doesNotContainKeys("uptime", "mem", "cpu");
         assertThat(storage("n2", "local").available()).isFalse();
@@ -129,7 +130,7 @@ class InventoryTest {
                         "SDN.Audit /sdn/zones/inner",
                         "Datastore.Audit /storage/one"));
         var inventory = inventory("pool:shop:::\npool:lab:::\n");
-        assertThat(inventory.guests(user)).extracting(Guest::id).containsExactly(101L);
+        assertThat(inventory.guests(user, _ -> true)).extracting(Guest::id).containsExactly(101L);
         assertThat(inventory.pools(user)).containsExactly("shop");
         assertThat(inventory.zones(user)).extracting(Zone::name).containsExactly("inner");
         assertThat(inventory.storages(user)).extracting(Storage::name).containsExactly("one");

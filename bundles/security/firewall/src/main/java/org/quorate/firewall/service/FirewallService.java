@@ -256,7 +256,7 @@ public final class FirewallService implements Firewall {
         var reason = outcome.reason();
         boolean enabled = false;
         try {
-            enabled = sources.enables(FirewallFile.CLUSTER);
+            enabled = sources.isEnabled();
             if (state != State.FAILED && !outcome.host() && !(enforce && enabled)) {
                 state = enabled ? State.NOT_ENFORCED : State.DISABLED;
             } else if (state != State.FAILED && !(enforce && sources.hostFiles().equals(outcome.files()))) {

@@ -41,7 +41,7 @@ final class Review {
     }
 
     List<FirewallProblem> all() throws IOException {
-        var inputs = new Inputs(sources.site(), sources.hostFiles(), sources.guestFiles(sources.guests()), Map.of());
+        var inputs = new Inputs(sources.site(), sources.hostFiles(), sources.guestFiles(), Map.of());
         var result = last;
         if (result == null || !result.inputs().equals(inputs)) {
             var compiler = new Compiler(inputs.site(), inputs.files().cluster());
@@ -50,8 +50,7 @@ final class Review {
             result = new Result(inputs, compiler.problems());
             last = result;
         }
-        var misplaced = sources.files().stream()
-                .filter(path -> !FirewallFile.isFirewall(path))
+        var misplaced = sources.misplaced().stream()
                 .map(path -> new FirewallProblem(path, 1, "the file is ignored", remedy(path), ""));
         return Stream.concat(misplaced, result.problems().stream()).toList();
     }

@@ -8,10 +8,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,6 +25,8 @@ import org.quorate.firewall.rules.Addresses;
 import org.quorate.firewall.rules.Site;
 import org.quorate.pve.edit.FirewallPaths;
 import org.quorate.pve.formats.FirewallFile;
+import org.quorate.pve.view.DirectoryIndex;
+import org.quorate.pve.view.ParsedFile;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -29,6 +34,7 @@ import org.quorate.tree.TreeWatch;
 
 /** Collects the inputs of the compiler from the cluster file system, corosync.conf and the machine. Thread safe. */
 final class Sources {
+    private static final String DIRECTORY = "firewall";
     private static final Pattern MIGRATION_NETWORK =
             Pattern.compile("(?m)^\\s*(?:migration|replication)\\s*:.*\\bnetwork=([^,\\s]+)");
 
@@ -36,7 +42,31 @@ final class Sources {
     private final KnownNodes nodes;
     private final List<Integer> apiPorts;
     private final List<Integer> shellPorts;
+    private final ParsedFile<Boolean> enabled = new ParsedFile<>(FirewallFile.CLUSTER, FirewallFile::isEnabled);
+    private final DirectoryIndex<Directory> directory = new DirectoryIndex<>(
+            DIRECTORY,
+            path -> path.endsWith(".fw") && path.lastIndexOf('/') == DIRECTORY.length(),
+            new Directory(Map.of(), Set.of()),
+            Directory::with);
     private volatile @Nullable Numbers numbers;
+
+    /** The content of the guests' files, and the paths of the files in the same directory that the firewall ignores. */
+    private record Directory(Map<Long, String> guests, Set<String> ignored) {
+        Directory with(List<DirectoryIndex.Change> changes) {
+            var nextGuests = new HashMap<>(guests);
+            var nextIgnored = new HashSet<>(ignored);
+            for (var change : changes) {
+                var text = change.file().map(file -> new String(file.content(), UTF_8));
+                FirewallFile.guestOf(change.path())
+                        .ifPresent(guest -> nextGuests.compute(guest, (_, _) -> text.orElse(null)));
+                nextIgnored.remove(change.path());
+                if (text.isPresent() && !FirewallFile.isFirewall(change.path())) {
+                    nextIgnored.add(change.path());
+                }
+            }
+            return new Directory(Collections.unmodifiableMap(nextGuests), nextIgnored);
+        }
+    }
 
     private record Numbers(Map<String, Integer> services, Map<String, Integer> protocols) {}
 
@@ -72,8 +102,9 @@ final class Sources {
                 .toList();
     }
 
-    boolean enables(String path) throws IOException {
-        return FirewallFile.isEnabled(text(path).getBytes(UTF_8));
+    /** Returns whether cluster.fw enables the firewall. */
+    boolean isEnabled() {
+        return enabled.in(tree.snapshot());
     }
 
     boolean mayEnable(String path) throws IOException {
@@ -100,17 +131,20 @@ final class Sources {
         return files;
     }
 
-    /** Returns all guests that have a file. */
-    List<Long> guests() throws IOException {
-        return files().stream()
-                .flatMap(path -> FirewallFile.guestOf(path).stream())
-                .toList();
+    /** Returns the content of the files of all guests. It is the same object while no file changes. */
+    Map<Long, String> guestFiles() {
+        return directory.in(tree.snapshot()).guests();
     }
 
-    /** Returns the paths of the files that are meant for the firewall, even misplaced ones. */
-    List<String> files() throws IOException {
+    /** Returns the sorted paths of the files that are meant for the firewall, but are misplaced. */
+    List<String> misplaced() throws IOException {
         try {
-            return FirewallPaths.find(tree);
+            return Stream.concat(
+                            directory.in(tree.snapshot()).ignored().stream(),
+                            FirewallPaths.outsideDirectory(tree).stream())
+                    .filter(path -> !FirewallFile.isFirewall(path))
+                    .sorted()
+                    .toList();
         } catch (TreeException e) {
             throw new IOException("cannot list the firewall files: " + e.getMessage(), e);
         }

@@ -4,41 +4,31 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.access.RootCaller;
 import org.quorate.operations.DirectCalls;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.storage.driver.SecretFiles;
-import org.quorate.tree.ClusterTree;
-import org.quorate.tree.FileEdit;
 
 class DefinitionOperationsTest {
     private static final String FOREIGN = "# ours\r\nplugin: far\r\n\ttoken  7\r\n";
 
-    private final Map<String, String> files = new HashMap<>(Map.of("storage.cfg", FOREIGN));
-    private final DefinitionOperations operations = new DefinitionOperations((ClusterTree) Proxy.newProxyInstance(
-            ClusterTree.class.getClassLoader(), new Class<?>[] {ClusterTree.class}, (_, method, arguments) -> {
-                var path = (String) arguments[0];
-                var content = files.getOrDefault(path, "").getBytes(UTF_8);
-                return switch (method.getName()) {
-                    case "update" ->
-                        files.put(path, new String(((FileEdit<?>) arguments[1]).apply(content), UTF_8)) != null;
-                    case "has" -> files.containsKey(path);
-                    case "delete" -> CompletableFuture.completedFuture(files.remove(path));
-                    default -> content;
-                };
-            }));
+    private final MemoryTree tree = new MemoryTree();
+    private final Map<String, String> files = tree.texts();
+    private final DefinitionOperations operations = new DefinitionOperations(tree);
     private final DirectCalls calls = new DirectCalls(operations);
+
+    DefinitionOperationsTest() {
+        files.put("storage.cfg", FOREIGN);
+    }
 
     private static Map<String, Object> san() {
         return Map.of(

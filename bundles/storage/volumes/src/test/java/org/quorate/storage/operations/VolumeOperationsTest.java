@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.access.Caller;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.DirectCalls;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.storage.ListedVolume;
@@ -22,7 +23,6 @@ import org.quorate.storage.Storages;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
 import org.quorate.tasks.Tasks;
-import org.quorate.tree.ClusterTree;
 
 class VolumeOperationsTest {
     private static final String SPACE = "Datastore.AllocateSpace /storage/local";
@@ -42,7 +42,7 @@ class VolumeOperationsTest {
                         ((Tasks.Work) arguments[3]).run(_ -> {});
                         return "UPID";
                     }))),
-            fake(ClusterTree.class, (_, method, _) -> method.getName().equals("has") ? (Object) true : new byte[0]));
+            new MemoryTree());
 
     private static <T> T fake(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

@@ -206,4 +206,15 @@ class LvmStorageTest {
         node.free(allocate(node, "san", "", "").id());
         assertThat(node.list("san")).isEmpty();
     }
+
+    @Test
+    void theVolumesOfOtherGuestsTakeNoProcessEach() throws Exception {
+        var disk = allocate(node, "san", "", "");
+        for (int id = 101; id < 200; id++) {
+            site.files.put("nodes/n1/qemu-server/" + id + ".conf", "scsi0: san:vm-" + id + "-disk-0\n");
+        }
+        int before = site.calls().size();
+        assertThat(node.findUser(disk.id(), 100, List.of())).isEmpty();
+        assertThat(site.calls().size() - before).isEqualTo(1);
+    }
 }

@@ -14,11 +14,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.health.Finding;
 import org.quorate.inventory.NodeDirectory;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.status.ClusterStatus;
 import org.quorate.storage.StorageStatus;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Storages;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeSnapshot;
 
 class StorageMonitorTest {
     private static final String KEY = "pve-storage-9.0/n1/nas";
@@ -34,9 +36,15 @@ class StorageMonitorTest {
                             ? measured.put(
                                     ((String) arguments[0]).replace("rrd/", ""),
                                     new String((byte[]) arguments[1], UTF_8).replace("\0", ""))
-                            : measured),
-            new Definitions(Site.fake(ClusterTree.class, (_, _) -> this.config.getBytes(UTF_8)), "n1"),
+                            : Optional.ofNullable(measured.get(arguments[0]))),
+            new Definitions(Site.fake(ClusterTree.class, (_, _) -> snapshot()), "n1"),
             InstantSource.fixed(Instant.ofEpochSecond(1000)));
+
+    private TreeSnapshot snapshot() {
+        var tree = new MemoryTree();
+        tree.texts().put("storage.cfg", config);
+        return tree.snapshot();
+    }
 
     @AfterEach
     void close() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,5 +114,30 @@ class VolumeGuardTest {
         site.files.put(OWNER, "ide0: far:100/vm-100-disk-0.raw");
         node.free(disk.id());
         assertThat(disk.path()).doesNotExist();
+    }
+
+    private static long startedThreads() {
+        return ManagementFactory.getThreadMXBean().getTotalStartedThreadCount();
+    }
+
+    @Test
+    void theDisksOfOtherGuestsTakeNoThreadEach() throws Exception {
+        for (int id = 1000; id < 1500; id++) {
+            site.write("n1/a/images/" + id + "/vm-" + id + "-disk-0.raw", new byte[1]);
+            site.files.put(
+                    "nodes/n1/qemu-server/" + id + ".conf",
+                    "scsi0: one:" + id + "/vm-" + id + "-disk-0.raw\nscsi1: " + site.write("host/" + id, new byte[1]));
+        }
+        long before = startedThreads();
+        assertThat(node.findUser(disk.id(), 100, List.of())).isEmpty();
+        assertThat(startedThreads() - before).isLessThan(50);
+
+        for (var path : List.of("host/1499", "n1/a/images/1498/vm-1498-disk-0.raw")) {
+            var link = site.directory.resolve(path);
+            Files.delete(link);
+            Files.createLink(link, disk.path());
+            assertThat(node.findUser(disk.id(), 100, List.of()))
+                    .contains(path.startsWith("host") ? "guest 1499 (scsi1)" : "guest 1498 (scsi0)");
+        }
     }
 }

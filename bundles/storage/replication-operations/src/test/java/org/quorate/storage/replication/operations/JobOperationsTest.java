@@ -17,6 +17,7 @@ import org.quorate.inventory.Guest;
 import org.quorate.inventory.Inventory;
 import org.quorate.inventory.NodeDirectory;
 import org.quorate.operations.DirectCalls;
+import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.spi.command.CommandFailedException;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.tree.ClusterTree;
@@ -45,8 +46,10 @@ class JobOperationsTest {
                             Optional.empty(),
                             Map.of()))),
             fake(ClusterTree.class, (_, method, arguments) -> {
-                if (method.getName().equals("contentOrEmpty")) {
-                    return file.getBytes(UTF_8);
+                if (method.getName().equals("snapshot")) {
+                    var tree = new MemoryTree();
+                    tree.texts().put("replication.cfg", file);
+                    return tree.snapshot();
                 }
                 file = new String(((FileEdit<?>) arguments[1]).apply(file.getBytes(UTF_8)), UTF_8);
                 return true;
