@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,8 +51,11 @@ final class LocalServices {
     /** When the stopped guests were last queried together. Guarded by this. */
     private long queriedNanos;
 
-    /** Until when no call is due; empty if a service needs attention. Guarded by this. */
-    private OptionalLong quietUntilNanos = OptionalLong.empty();
+    /** When the next call is due, as of the last {@link #follow}. Guarded by this. */
+    private long dueNanos;
+
+    /** Whether a service needs attention, or has changed its state since the last {@link #follow} began. Guarded by this. */
+    private boolean unsettled = true;
 
     private static final class Known {
         LocalState state = LocalState.UNKNOWN;
@@ -190,6 +192,9 @@ final class LocalServices {
             throws TreeException, InterruptedException {
         var ids = new TreeSet<>(resources.keySet());
         ids.addAll(claims.keySet());
+        synchronized (this) {
+            unsettled = false;
+        }
         guests.retain(ids);
         probeStoppedGuests();
         for (var id : ids) {
@@ -224,16 +229,16 @@ final class LocalServices {
                         : pause(service.getKey(), Duty.NONE, known.state);
                 left = Math.min(left, pause - (now - known.calledNanos));
             } else {
-                quietUntilNanos = OptionalLong.empty();
+                unsettled = true;
                 return;
             }
         }
-        quietUntilNanos = OptionalLong.of(now + left);
+        dueNanos = now + left;
     }
 
     /** Returns whether no service has changed its state since the last {@link #follow}, and no call is due. */
     synchronized boolean isQuiet() {
-        return quietUntilNanos.isPresent() && host.nanos() - quietUntilNanos.getAsLong() < 0;
+        return !unsettled && host.nanos() - dueNanos < 0;
     }
 
     /**
@@ -329,7 +334,7 @@ final class LocalServices {
             known.state = LocalState.UNKNOWN;
             known.call = null;
             known.aborted = false;
-            quietUntilNanos = OptionalLong.empty();
+            unsettled = true;
         }
         host.wake();
     }
@@ -421,7 +426,7 @@ final class LocalServices {
      * @param force whether guests are stopped at once instead of shut down
      */
     synchronized boolean end(Map<String, List<Claim>> claims, boolean force) {
-        quietUntilNanos = OptionalLong.empty();
+        unsettled = true;
         claims.forEach((id, each) -> own(each).ifPresent(claim -> known(id).claimed = claim.options()));
         boolean any = false;
         for (var id : List.copyOf(services.keySet())) {
@@ -555,7 +560,7 @@ final class LocalServices {
                 return;
             }
             known.skipped = false;
-            quietUntilNanos = OptionalLong.empty();
+            unsettled = true;
         }
         host.wake();
     }

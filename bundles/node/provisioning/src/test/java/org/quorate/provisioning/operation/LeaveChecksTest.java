@@ -32,9 +32,9 @@ class LeaveChecksTest {
         var content = ("\uFEFF" + section.replace(">", "\r\n\t") + "\r\n").getBytes(UTF_8);
         var tree = Tree.empty()
                 .apply(new Change.Create("storage.cfg"), 1, 0)
-                .tree()
+                .after()
                 .apply(new Change.Write("storage.cfg", 0, content), 1, 0)
-                .tree();
+                .after();
 
         var warnings = new LeaveChecks("n1", Standing.MEMBER, List.of(), tree).warnings();
 
