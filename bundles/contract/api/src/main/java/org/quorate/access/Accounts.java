@@ -1,5 +1,6 @@
 package org.quorate.access;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,8 +69,22 @@ public interface Accounts {
     Optional<String> findPrivilegeBeyond(Caller caller, UserConfig config, String user);
 
     /**
+     * Finds a reason why the caller must not decide how one of these users or tokens logs in. Call it before a change outside {@code user.cfg},
+     * such as that of a realm. In addition to {@link #findPrivilegeBeyond}, it protects root access from tokens that lack it.
+     *
+     * @return a sentence that names the user or token and its privilege; empty if there is none
+     */
+    default Optional<String> findTakeover(Caller caller, Collection<String> usersAndTokens) {
+        var config = present();
+        return usersAndTokens.stream()
+                .flatMap(account -> findPrivilegeBeyond(caller, config, account).stream())
+                .findFirst();
+    }
+
+    /**
      * Finds a privilege that a change would hand out although the caller neither has it nor may grant it: any privilege for the caller's own
      * user and tokens, or an administrative privilege for others. Taking away an administrative privilege that the caller lacks counts as well.
+     * So does creating or deleting an account that has one, and changing its login or its tokens.
      *
      * @return a sentence that names the user or token, the privilege and its path; empty if there is none
      */

@@ -90,9 +90,11 @@ public final class AclOperations implements OperationProvider {
                 .noneMatch(area -> path.startsWith(area.getKey()) && caller.may(area.getValue(), path))) {
             throw OperationException.forbidden(MODIFY + " on " + path);
         }
+        var custom = file.entries(Kind.ROLE);
+        var builtIn = accounts.knownRoles();
         for (var role : roles) {
-            var defined = file.entries(Kind.ROLE).getOrDefault(role, Map.of()).getOrDefault("privs", "");
-            var privileges = accounts.knownRoles().getOrDefault(role, UserConfig.words(defined));
+            var defined = custom.getOrDefault(role, Map.of()).getOrDefault("privs", "");
+            var privileges = builtIn.getOrDefault(role, UserConfig.words(defined));
             // A role without privileges takes inherited ones away, as NoAccess does.
             if (privileges.isEmpty()
                     || !privileges.stream()

@@ -2,7 +2,6 @@ package org.quorate.access.operation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -34,14 +33,6 @@ final class Edits {
                     "has " + length + " bytes; the length must be " + AccessControl.SHORTEST_PASSWORD + " to "
                             + AccessControl.LONGEST_PASSWORD);
         }
-    }
-
-    static List<String> groupsOf(UserConfig file, String user) {
-        return file.entries(UserConfig.Kind.GROUP).entrySet().stream()
-                .filter(group -> UserConfig.words(group.getValue().getOrDefault("users", ""))
-                        .contains(user))
-                .map(Map.Entry::getKey)
-                .toList();
     }
 
     /** Replaces a field if a value is given. */

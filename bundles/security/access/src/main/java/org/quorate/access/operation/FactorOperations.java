@@ -56,15 +56,11 @@ public final class FactorOperations implements OperationProvider {
     @Allowed(Allowed.USERS)
     public List<EnrolledUser> users(Caller caller) throws AccessRefusedException {
         var rights = new Rights(accounts, caller);
-        var file = accounts.present();
+        var groups = new GroupsByUser(accounts.present());
         return factors.enrollments().entrySet().stream()
-                .filter(user -> isVisible(rights, file, user.getKey()))
+                .filter(user -> rights.is(user.getKey()) || rights.mayRead(groups.of(user.getKey())))
                 .map(user -> EnrolledUser.of(user.getKey(), user.getValue()))
                 .toList();
-    }
-
-    private static boolean isVisible(Rights rights, UserConfig file, String user) {
-        return rights.is(user) || rights.mayRead(file, user);
     }
 
     @Operation("List the second factors of a user.")
@@ -187,7 +183,7 @@ public final class FactorOperations implements OperationProvider {
     public boolean unlock(Caller caller, UserId user) throws AccessRefusedException, InterruptedException {
         var rights = new Rights(accounts, caller);
         rights.requireManage(accounts.present(), user.id());
-        rights.requireControl(user.id());
+        rights.requireControl(List.of(user.id()));
         Edits.existing(accounts.present(), UserConfig.Kind.USER, user.id());
         return factors.unlock(user.id());
     }

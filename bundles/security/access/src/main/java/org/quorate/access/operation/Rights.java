@@ -1,6 +1,7 @@
 package org.quorate.access.operation;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,17 +46,18 @@ record Rights(Accounts accounts, Caller caller) {
         }
     }
 
-    private boolean holdsOver(UserConfig file, String user, String privilege) {
+    private boolean holdsOver(List<String> groups, String privilege) {
         return caller.may(privilege, GROUPS)
-                || Edits.groupsOf(file, user).stream().anyMatch(group -> caller.may(privilege, GROUPS + "/" + group));
+                || groups.stream().anyMatch(group -> caller.may(privilege, GROUPS + "/" + group));
     }
 
-    boolean mayRead(UserConfig file, String user) {
-        return holdsOver(file, user, MODIFY) || holdsOver(file, user, AUDIT);
+    /** Returns whether the caller may read a user that is in these groups. */
+    boolean mayRead(List<String> groups) {
+        return holdsOver(groups, MODIFY) || holdsOver(groups, AUDIT);
     }
 
     void requireRead(UserConfig file, String user) {
-        if (!mayRead(file, user)) {
+        if (!mayRead(new GroupsByUser(file).of(user))) {
             refuse(MODIFY + " or " + AUDIT + " on " + GROUPS + " or on a group of " + user);
         }
     }
@@ -67,7 +69,7 @@ record Rights(Accounts accounts, Caller caller) {
 
     /** Requires that the caller manages the user, and that the account would give the caller no further administrative privilege. */
     void requireManage(UserConfig file, String user) {
-        if (!holdsOver(file, user, MODIFY)) {
+        if (!holdsOver(new GroupsByUser(file).of(user), MODIFY)) {
             refuse(MODIFY + " on " + GROUPS + " or on a group of " + user);
         }
         if (user.equals(UserConfig.ROOT) && !caller.isRoot()) {
@@ -82,22 +84,18 @@ record Rights(Accounts accounts, Caller caller) {
                 || (isToken() && accounts.privileges(caller.getName(), path).containsKey(GRANT));
     }
 
-    /** Refuses a token without the grant any influence on whether and how a root-equivalent user logs in. */
-    void requireControl(String user) {
-        if (isToken()
-                && !caller.isRootEquivalent()
-                && accounts.privileges(user, "/").containsKey(GRANT)) {
-            refuse(caller.getName() + " needs the grant root-access, because " + user + " is root-equivalent");
-        }
+    /** Requires the right to decide how these users or tokens log in. {@link #change} includes this check. */
+    void requireControl(List<String> usersAndTokens) {
+        accounts.findTakeover(caller, usersAndTokens).ifPresent(Rights::refuse);
     }
 
-    /** Requires the right to change a token that has or gets the grant. */
+    /** Requires the right to give or revoke the grant of a token, which is stored outside {@code user.cfg}. */
     void requireGrant(String token, Optional<Boolean> wanted) {
         if (wanted.orElse(false) && (isToken() || !caller.isRootEquivalent())) {
             refuse("root-access is given only by a logged-in user with " + GRANT + " on /, never by a token");
         }
-        if (isToken() && !caller.isRootEquivalent() && accounts.rootTokens().contains(token)) {
-            refuse(caller.getName() + " needs the grant root-access, because " + token + " has it");
+        if (wanted.isPresent()) {
+            requireControl(List.of(token));
         }
     }
 
@@ -113,16 +111,9 @@ record Rights(Accounts accounts, Caller caller) {
 
     /** Requires that the caller may decide how a realm authenticates, which controls the accounts of all its users. */
     void requireAuthenticate(String realm) {
-        if (caller.isRootEquivalent()) {
-            return;
-        }
-        var file = accounts.present();
-        file.entries(UserConfig.Kind.USER).keySet().stream()
+        requireControl(accounts.present().entries(UserConfig.Kind.USER).keySet().stream()
                 .filter(user -> UserConfig.realmOf(user).equals(realm))
-                .forEach(user -> {
-                    accounts.findPrivilegeBeyond(caller, file, user).ifPresent(Rights::refuse);
-                    requireControl(user);
-                });
+                .toList());
     }
 
     /** Requires {@code User.Modify} on each group, or on all groups if none is named. */

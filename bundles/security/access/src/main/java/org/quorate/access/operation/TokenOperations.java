@@ -44,9 +44,10 @@ public final class TokenOperations implements OperationProvider {
         new Rights(accounts, caller).requireSelfOrManage(accounts.present(), user.id());
         var tokens = new ArrayList<ListedToken>();
         var start = user.id() + UserConfig.TOKEN;
+        var granted = accounts.rootTokens();
         accounts.present().entries(Kind.TOKEN).forEach((id, fields) -> {
             if (id.startsWith(start)) {
-                tokens.add(new ListedToken(id.substring(start.length()), describe(id, fields)));
+                tokens.add(new ListedToken(id.substring(start.length()), Token.of(fields, granted.contains(id))));
             }
         });
         return tokens;

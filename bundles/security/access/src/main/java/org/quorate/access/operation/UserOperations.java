@@ -1,6 +1,7 @@
 package org.quorate.access.operation;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,23 +62,25 @@ public final class UserOperations implements OperationProvider {
         var rights = new Rights(accounts, caller);
         var users = new ArrayList<ListedUser>();
         var file = accounts.present();
+        var groups = new GroupsByUser(file);
+        var tokens = full ? tokensByUser(file) : Map.<String, Map<String, Token>>of();
         file.entries(Kind.USER).forEach((id, fields) -> {
             boolean wanted = enabled.isEmpty() || enabled.get() != "0".equals(fields.get("enable"));
-            if (wanted && (rights.is(id) || rights.mayRead(file, id))) {
-                users.add(listed(file, id, User.of(fields), full));
+            if (wanted && (rights.is(id) || rights.mayRead(groups.of(id)))) {
+                users.add(
+                        full
+                                ? inFull(id, User.of(fields), groups.of(id), tokens.getOrDefault(id, Map.of()))
+                                : new ListedUser(id, User.of(fields), Optional.empty(), Optional.empty()));
             }
         });
         return users;
     }
 
-    private ListedUser listed(UserConfig file, String id, User user, boolean full) {
-        if (!full) {
-            return new ListedUser(id, user, Optional.empty(), Optional.empty());
-        }
-        var tokens = tokensOf(file, id).entrySet().stream()
+    private static ListedUser inFull(String id, User user, List<String> groups, Map<String, Token> tokens) {
+        var listed = tokens.entrySet().stream()
                 .map(token -> new ListedToken(token.getKey(), token.getValue()))
                 .toList();
-        return new ListedUser(id, user, Optional.of(String.join(",", Edits.groupsOf(file, id))), Optional.of(tokens));
+        return new ListedUser(id, user, Optional.of(String.join(",", groups)), Optional.of(listed));
     }
 
     @Operation("Create a user.")
@@ -125,7 +128,7 @@ public final class UserOperations implements OperationProvider {
             }
         }
         if (also) {
-            groups.addAll(Edits.groupsOf(file, user));
+            groups.addAll(new GroupsByUser(file).of(user));
         }
         return file.inGroups(user, groups);
     }
@@ -139,18 +142,19 @@ public final class UserOperations implements OperationProvider {
         new Rights(accounts, caller).requireRead(file, user.id());
         return new UserDetails(
                 User.of(Edits.existing(file, Kind.USER, user.id())),
-                Edits.groupsOf(file, user.id()),
-                tokensOf(file, user.id()));
+                new GroupsByUser(file).of(user.id()),
+                tokensByUser(file).getOrDefault(user.id(), Map.of()));
     }
 
-    /** Returns the tokens of a user by name. */
-    private Map<String, Token> tokensOf(UserConfig file, String user) {
-        var tokens = new TreeMap<String, Token>();
+    /** Returns the tokens of each user by name. */
+    private Map<String, Map<String, Token>> tokensByUser(UserConfig file) {
+        var granted = accounts.rootTokens();
+        var tokens = new HashMap<String, Map<String, Token>>();
         file.entries(Kind.TOKEN).forEach((id, fields) -> {
-            if (id.startsWith(user + UserConfig.TOKEN)) {
-                tokens.put(
-                        id.substring(user.length() + 1),
-                        Token.of(fields, accounts.rootTokens().contains(id)));
+            var user = UserConfig.userOf(id);
+            if (!user.equals(id)) {
+                tokens.computeIfAbsent(user, _ -> new TreeMap<>())
+                        .put(id.substring(user.length() + 1), Token.of(fields, granted.contains(id)));
             }
         });
         return tokens;
@@ -171,7 +175,6 @@ public final class UserOperations implements OperationProvider {
         var rights = new Rights(accounts, caller);
         rights.change(present -> {
             rights.requireManage(present, user.id());
-            rights.requireControl(user.id());
             rights.requireGroups(groups.map(NameList::names).orElse(Set.of()));
             var before = Edits.existing(present, Kind.USER, user.id());
             var after = fields.over(before);
@@ -179,8 +182,8 @@ public final class UserOperations implements OperationProvider {
             var next = present.with(Kind.USER, user.id(), after);
             if (groups.isPresent()) {
                 next = inGroups(next, user.id(), groups.get(), append);
-                var left = new TreeSet<>(Edits.groupsOf(present, user.id()));
-                left.removeAll(Set.copyOf(Edits.groupsOf(next, user.id())));
+                var left = new TreeSet<>(new GroupsByUser(present).of(user.id()));
+                left.removeAll(Set.copyOf(new GroupsByUser(next).of(user.id())));
                 if (!left.isEmpty()) {
                     rights.requireGroups(left);
                 }

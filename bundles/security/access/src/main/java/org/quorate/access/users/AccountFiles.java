@@ -1,6 +1,7 @@
 package org.quorate.access.users;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class AccountFiles implements Accounts {
     private final Passwords passwords;
     private final Secrets secrets;
     private final RootGrants grants;
+    private final CurrentAccounts current;
     private final Supplier<Set<String>> pluginPrivileges;
 
     /** Over the tree of this node. */
@@ -46,11 +48,12 @@ public final class AccountFiles implements Accounts {
     }
 
     AccountFiles(ClusterTree tree) {
-        this(tree, Set::of, new RootGrants(new TreeFiles(tree), () -> false));
+        this(tree, Set::of, new RootGrants(tree, new CurrentAccounts(tree)));
     }
 
     AccountFiles(ClusterTree tree, Supplier<Set<String>> pluginPrivileges, RootGrants grants) {
         this.grants = grants;
+        this.current = grants.accounts();
         this.pluginPrivileges = pluginPrivileges;
         this.tree = tree;
         this.files = new TreeFiles(tree);
@@ -61,26 +64,22 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public UserConfig present() {
-        return UserConfig.parse(files.content(USERS).orElse(new byte[0]));
+        return current.get().config();
     }
 
     @Override
     public Map<String, Set<String>> knownRoles() {
-        return Roles.builtIn(present().entries(Kind.ROLE).keySet(), pluginPrivileges.get());
-    }
-
-    private Permissions permissions(UserConfig config) {
-        return new Permissions(config, pluginPrivileges.get());
+        return Roles.builtIn(current.get().roles().keySet(), pluginPrivileges.get());
     }
 
     @Override
     public Map<String, Boolean> privileges(String userOrToken, String path) {
-        return permissions(present()).privileges(userOrToken, path);
+        return current.get().privileges(userOrToken, path, pluginPrivileges.get());
     }
 
     @Override
     public Map<String, Map<String, Boolean>> privileges(String userOrToken) {
-        return permissions(present()).privileges(userOrToken);
+        return current.get().privileges(userOrToken, pluginPrivileges.get());
     }
 
     @Override
@@ -133,7 +132,7 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public String renewSecret(String token) throws AccessRefusedException, InterruptedException {
-        if (!present().entries(Kind.TOKEN).containsKey(token)) {
+        if (!current.get().tokens().containsKey(token)) {
             throw new AccessRefusedException("there is no token " + token);
         }
         var secret = UUID.randomUUID().toString();
@@ -175,15 +174,22 @@ public final class AccountFiles implements Accounts {
 
     @Override
     public Optional<String> findPrivilegeBeyond(Caller caller, UserConfig config, String user) {
+        return caller.isRoot() ? Optional.empty() : delegation(caller, config).privilegeBeyond(user);
+    }
+
+    @Override
+    public Optional<String> findTakeover(Caller caller, Collection<String> usersAndTokens) {
         return caller.isRoot()
                 ? Optional.empty()
-                : new Delegation(caller.getName(), permissions(config)).privilegeBeyond(user);
+                : delegation(caller, present()).takeover(usersAndTokens);
     }
 
     @Override
     public Optional<String> findEscalation(Caller caller, UserConfig before, UserConfig after) {
-        return caller.isRoot()
-                ? Optional.empty()
-                : new Delegation(caller.getName(), permissions(before), rootTokens()).escalation(permissions(after));
+        return caller.isRoot() ? Optional.empty() : delegation(caller, before).escalation(current.indexOf(after));
+    }
+
+    private Delegation delegation(Caller caller, UserConfig before) {
+        return new Delegation(caller.getName(), current.indexOf(before), rootTokens(), pluginPrivileges.get());
     }
 }

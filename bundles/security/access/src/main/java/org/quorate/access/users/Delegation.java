@@ -2,131 +2,107 @@ package org.quorate.access.users;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.access.UserConfig;
 
 /**
- * Limits what a caller can hand out by changing accounts. It compares effective privileges, so the kind of change does not matter: joining or
- * leaving a group, editing a role, lifting {@code privsep}, or creating an account for which an ACL entry was left behind.
+ * Limits what a caller can do to accounts, which are users and tokens. There is one rule: the caller must be able to hand out every privilege that
+ * a change affects. A change affects the privileges that an account gains or loses. If it takes control of an account, by creating or deleting
+ * it or by changing its login or its tokens, it affects all privileges of that account.
+ *
+ * <p>The rule compares the effective privileges before and after, so the kind of change does not matter: joining or leaving a group, editing a
+ * role, lifting {@code privsep}, or creating an account for which an ACL entry was left behind. It covers the administrative privileges of all
+ * accounts, root access, and every gain of the caller's own user and tokens.
  *
  * @param caller id of the user or token that makes the change
  * @param before the permissions before the change
  * @param rootTokens the tokens with one of the {@link RootGrants}
+ * @param pluginPrivileges the privileges that plugins declare
  */
-record Delegation(String caller, Permissions before, Set<String> rootTokens) {
+record Delegation(String caller, Permissions before, Set<String> rootTokens, Set<String> pluginPrivileges) {
     static final String GRANT = "Permissions.Modify";
+
     private static final Pattern ADMINISTRATIVE =
             Pattern.compile("(?!Sys\\.Audit$)(Sys|User|Group|Realm|Permissions)\\..*");
+
+    /** These privileges allow privileged containers and mounts. A token without the grant hands them out only if it has them. */
+    private static final List<Privilege> NEAR_ROOT =
+            List.of(new Privilege("Sys.Modify", "/"), new Privilege("Datastore.Allocate", "/storage"));
+
+    private record Privilege(String name, String path) {
+        boolean isHeld(Permissions version, String account) {
+            return version.holds(account, name, path);
+        }
+
+        @Override
+        public String toString() {
+            return name + " on " + path;
+        }
+    }
 
     Delegation(String caller, Permissions before) {
         this(caller, before, Set.of());
     }
 
+    Delegation(String caller, Permissions before, Set<String> rootTokens) {
+        this(caller, before, rootTokens, Set.of());
+    }
+
     /** Returns an administrative privilege of the user that the caller lacks. */
     Optional<String> privilegeBeyond(String user) {
-        return firstLacking(
-                        user,
-                        before,
-                        (privilege, path) -> isAdministrative(privilege) && before.holds(user, privilege, path))
-                .map(found -> user + " has " + found + ", which " + caller + " lacks");
+        return new Comparison(before).privilegeProblem(user, true, Set::of);
     }
 
-    /** Returns a privilege that the change hands out or takes away beyond the caller's own. */
+    /** Returns why the caller must not take control of one of the accounts. For changes outside {@code user.cfg}. */
+    Optional<String> takeover(Collection<String> accounts) {
+        var comparison = new Comparison(before);
+        return first(
+                accounts,
+                account -> comparison
+                        .privilegeProblem(account, true, Set::of)
+                        .or(() -> comparison.rootAccessProblem(account, true, true)));
+    }
+
+    /** Returns a privilege that the change affects although the caller cannot hand it out. */
     Optional<String> escalation(Permissions after) {
-        return Stream.concat(
-                        after.users().keySet().stream().sorted(),
-                        after.tokens().keySet().stream().sorted())
-                .filter(principal -> isAffected(principal, after))
-                .flatMap(
-                        principal -> gain(principal, after)
-                                .or(() -> loss(principal, after))
-                                .or(() -> rootAccess(principal, after))
-                                .stream())
-                .findFirst();
+        var changes = new AccountChanges(before, after);
+        var comparison = new Comparison(after);
+        return first(changes.accounts(), account -> {
+            // A token does not gain control of its user through another token; that one is compared by itself.
+            boolean controlled =
+                    changes.isLoginChanged(account) || (!isOwn(account) && changes.hasChangedTokens(account));
+            return comparison
+                    .privilegeProblem(account, controlled, () -> changes.changedPaths(account))
+                    .or(() ->
+                            comparison.rootAccessProblem(account, controlled, controlled || changes.isEdited(account)));
+        });
     }
 
-    private boolean isAffected(String principal, Permissions after) {
-        var rules = after.rulesFor(principal);
-        return before.exists(principal) != after.exists(principal)
-                || before.isSeparate(principal) != after.isSeparate(principal)
-                || !before.rulesFor(principal).equals(rules)
-                || !before.poolsByMember().equals(after.poolsByMember())
-                || rules.stream()
-                        .anyMatch(rule -> !Objects.equals(
-                                before.roles().get(rule.role()), after.roles().get(rule.role())));
+    private static <T> Optional<String> first(Collection<T> items, Function<T, Optional<String>> problem) {
+        return items.stream().map(problem).flatMap(Optional::stream).findFirst();
     }
 
-    private Optional<String> gain(String principal, Permissions after) {
-        boolean isOwn = UserConfig.userOf(principal).equals(UserConfig.userOf(caller));
-        // A group counts in full, even where the member's own ACL entries override it for now.
-        var joined = new TreeSet<>(after.groupsOf(principal));
-        if (before.exists(principal)) {
-            before.groupsOf(principal).forEach(joined::remove);
-        }
-        return firstLacking(
-                        principal,
-                        after,
-                        (privilege, path) -> (isOwn || isAdministrative(privilege))
-                                && (after.holds(principal, privilege, path)
-                                        || joined.stream().anyMatch(group -> after.allow(group, privilege, path)))
-                                && !before.holds(principal, privilege, path))
-                .map(found -> principal + " would gain " + found + ", which " + caller + " lacks");
+    private boolean isOwn(String account) {
+        return UserConfig.userOf(account).equals(UserConfig.userOf(caller));
     }
 
-    /** Demoting an administrator would also remove the protection of that account. */
-    private Optional<String> loss(String principal, Permissions after) {
-        return firstLacking(
-                        principal,
-                        after,
-                        (privilege, path) -> isAdministrative(privilege)
-                                && before.holds(principal, privilege, path)
-                                && !after.holds(principal, privilege, path))
-                .map(found -> principal + " would lose " + found + ", which " + caller + " lacks");
+    private boolean lacksGrant(String account) {
+        return !UserConfig.userOf(account).equals(account) && !rootTokens.contains(account);
     }
 
-    /**
-     * A token without the grant must not decide who is root-equivalent: it could log in as a user that it has created. Nor does it hand out
-     * {@code Sys.Modify} or {@code Datastore.Allocate} beyond its own, which allow privileged containers and mounts.
-     */
-    private Optional<String> rootAccess(String principal, Permissions after) {
-        for (var privilege :
-                lacksGrant(caller) ? List.of(GRANT, "Sys.Modify", "Datastore.Allocate") : List.<String>of()) {
-            var path = privilege.startsWith("Datastore") ? "/storage" : "/";
-            boolean restricted =
-                    privilege.equals(GRANT) ? !lacksGrant(principal) : !before.holds(caller, privilege, path);
-            if (restricted && before.holds(principal, privilege, path) != after.holds(principal, privilege, path)) {
-                return Optional.of(caller + " needs the grant root-access to change whether " + principal + " has "
-                        + privilege + " on " + path);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private boolean lacksGrant(String principal) {
-        return !UserConfig.userOf(principal).equals(principal) && !rootTokens.contains(principal);
-    }
-
-    private Optional<String> firstLacking(String principal, Permissions after, BiPredicate<String, String> counts) {
-        var privileges = privileges(after);
-        for (var path : paths(principal, after)) {
-            boolean isMember = before.poolsByMember().containsKey(path)
-                    || after.poolsByMember().containsKey(path);
-            for (var privilege : privileges) {
-                if ((!isMember || hasEffect(privilege, path))
-                        && counts.test(privilege, path)
-                        && !mayHandOut(privilege, path)) {
-                    return Optional.of(privilege + " on " + path);
-                }
-            }
-        }
-        return Optional.empty();
+    private boolean isRootEquivalent(Permissions version, String account) {
+        return !lacksGrant(account) && version.holds(account, GRANT, "/");
     }
 
     /** A pool passes whole roles to its members, but built-in privileges of other areas mean nothing on a guest or storage. */
@@ -136,48 +112,129 @@ record Delegation(String caller, Permissions before, Set<String> rootTokens) {
                 || !Roles.PRIVILEGES.contains(privilege);
     }
 
-    private boolean mayHandOut(String privilege, String path) {
-        return before.holds(caller, privilege, path)
-                || Permissions.withThoseAbove(path).stream().anyMatch(above -> before.holds(caller, GRANT, above));
-    }
+    /** Applies the rule to the accounts of one change. It remembers what they have in common, so that its cost follows the size of the file. */
+    private final class Comparison {
+        private final Permissions after;
+        private final ComparedPaths paths;
+        private final Set<String> privileges = new TreeSet<>(pluginPrivileges);
+        private final Set<String> administrative = new TreeSet<>();
+        private final Map<String, Boolean> superiorSubjects = new HashMap<>();
+        private final Map<String, Set<String>> lackingByRoot = new HashMap<>();
+        private final Map<String, Predicate<String>> handedOutByPath = new HashMap<>();
+        private final Set<List<Object>> comparedProfiles = new HashSet<>();
+        private final boolean grantsEverything = before.holds(caller, GRANT, "/");
+        private final boolean isLimitedToken =
+                !UserConfig.userOf(caller).equals(caller) && !isRootEquivalent(before, caller);
+        private final List<Privilege> withheld = NEAR_ROOT.stream()
+                .filter(privilege -> lacksGrant(caller) && !privilege.isHeld(before, caller))
+                .toList();
 
-    /** Privileges change only at the paths of ACL entries, directly below them, and at the members of pools. */
-    private Set<String> paths(String principal, Permissions after) {
-        var paths = new TreeSet<>(List.of("/", Permissions.BELOW));
-        Stream.of(before.rulesFor(caller), before.rulesFor(principal), after.rulesFor(principal))
-                .flatMap(List::stream)
-                .forEach(rule -> {
-                    paths.add(rule.path());
-                    paths.add(UserConfig.normalize(rule.path() + Permissions.BELOW));
-                });
-        paths.addAll(distinctMembers(paths, after));
-        return paths;
-    }
-
-    /** Members without an ACL entry that are in the same pools have the same privileges, so one of them is enough. */
-    private Collection<String> distinctMembers(Set<String> withEntries, Permissions after) {
-        var members = new TreeSet<>(before.poolsByMember().keySet());
-        members.addAll(after.poolsByMember().keySet());
-        members.removeAll(withEntries);
-        var distinct = new HashMap<List<Object>, String>();
-        for (var member : members) {
-            distinct.putIfAbsent(
-                    List.of(
-                            member.startsWith("/vms/"),
-                            before.poolsByMember().getOrDefault(member, List.of()),
-                            after.poolsByMember().getOrDefault(member, List.of())),
-                    member);
+        Comparison(Permissions after) {
+            this.after = after;
+            paths = new ComparedPaths(caller, before, after);
+            privileges.addAll(before.namedPrivileges());
+            privileges.addAll(after.namedPrivileges());
+            privileges.stream().filter(ADMINISTRATIVE.asMatchPredicate()).forEach(administrative::add);
         }
-        return distinct.values();
-    }
 
-    private Set<String> privileges(Permissions after) {
-        var all = new TreeSet<>(before.namedPrivileges());
-        all.addAll(after.namedPrivileges());
-        return all;
-    }
+        Optional<String> privilegeProblem(String account, boolean controlled, Supplier<Set<String>> changedPaths) {
+            if (grantsEverything
+                    || !(isOwn(account) || mayBeSuperior(account))
+                    || !comparedProfiles.add(
+                            List.of(isOwn(account), controlled, before.profile(account), after.profile(account)))) {
+                return Optional.empty();
+            }
+            // A group counts in full, even where the member's own ACL entries override it for now.
+            var joined = new TreeSet<>(after.groupsOf(account));
+            if (before.exists(account)) {
+                before.groupsOf(account).forEach(joined::remove);
+            }
+            return first(
+                    paths.select(account, controlled ? paths.scopeOf(account) : changedPaths.get()),
+                    path -> problemOn(path, account, controlled, joined));
+        }
 
-    private static boolean isAdministrative(String privilege) {
-        return ADMINISTRATIVE.matcher(privilege).matches();
+        private Optional<String> problemOn(String path, String account, boolean controlled, Set<String> joined) {
+            var had = before.held(account, path);
+            var has = after.held(account, path);
+            var offered =
+                    joined.stream().map(group -> after.granted(group, path)).toList();
+            for (var privilege : isOwn(account) ? privileges : administrative) {
+                boolean affected = had.test(privilege)
+                        ? administrative.contains(privilege) && (controlled || !has.test(privilege))
+                        : has.test(privilege) || offered.stream().anyMatch(group -> group.test(privilege));
+                if (affected && isLacking(privilege, path)) {
+                    var verb = !had.test(privilege) ? " would gain " : has.test(privilege) ? " has " : " would lose ";
+                    return Optional.of(
+                            account + verb + new Privilege(privilege, path) + ", which " + caller + " lacks");
+                }
+            }
+            return Optional.empty();
+        }
+
+        private boolean isLacking(String privilege, String path) {
+            return (!paths.isMember(path) || hasEffect(privilege, path))
+                    && !handedOutByPath.computeIfAbsent(path, this::handedOut).test(privilege);
+        }
+
+        private Predicate<String> handedOut(String path) {
+            return Permissions.withThoseAbove(path).stream().anyMatch(above -> before.holds(caller, GRANT, above))
+                    ? _ -> true
+                    : before.held(caller, path);
+        }
+
+        /** Returns whether any ACL entry offers the account an administrative privilege that the caller cannot hand out. */
+        private boolean mayBeSuperior(String account) {
+            return UserConfig.userOf(account).equals(UserConfig.ROOT)
+                    || Stream.of(before, after)
+                            .flatMap(version -> version.subjectsOf(account).stream())
+                            .anyMatch(subject -> superiorSubjects.computeIfAbsent(subject, this::hasSuperiorEntry));
+        }
+
+        private boolean hasSuperiorEntry(String subject) {
+            return Stream.of(before, after)
+                    .anyMatch(version -> version.entriesOf(subject).values().stream()
+                            .flatMap(Set::stream)
+                            .anyMatch(rule -> lackingByRoot.computeIfAbsent(rule.path(), this::lackingWithin).stream()
+                                    .anyMatch(privilege -> Roles.has(rule.role(), version.roles(), privilege))));
+        }
+
+        private Set<String> lackingWithin(String root) {
+            var within = paths.selectForCaller(root);
+            return administrative.stream()
+                    .filter(privilege -> within.stream().anyMatch(path -> isLacking(privilege, path)))
+                    .collect(Collectors.toSet());
+        }
+
+        /**
+         * A token cannot hand out root access unless it has root access: it could log in as a user that it has created. The grant counts even
+         * while the ACL gives its token nothing.
+         */
+        Optional<String> rootAccessProblem(String account, boolean controlled, boolean edited) {
+            if (!isLimitedToken) {
+                return Optional.empty();
+            }
+            boolean wasRoot = isRootEquivalent(before, account);
+            if (wasRoot != isRootEquivalent(after, account)) {
+                return needsGrant(" to change whether " + account + " has " + new Privilege(GRANT, "/"));
+            }
+            if (wasRoot && edited) {
+                return needsGrant(", because " + account + " is root-equivalent");
+            }
+            if (controlled && rootTokens.contains(account) && !account.equals(caller)) {
+                return needsGrant(", because " + account + " has it");
+            }
+            return first(withheld, privilege -> {
+                boolean had = privilege.isHeld(before, account);
+                if (had != privilege.isHeld(after, account)) {
+                    return needsGrant(" to change whether " + account + " has " + privilege);
+                }
+                return had && controlled ? needsGrant(", because " + account + " has " + privilege) : Optional.empty();
+            });
+        }
+
+        private Optional<String> needsGrant(String reason) {
+            return Optional.of(caller + " needs the grant root-access" + reason);
+        }
     }
 }

@@ -31,6 +31,7 @@ public final class Enrollments implements SecondFactors {
 
     private final TreeFiles files;
     private final FactorStore store;
+    private final CurrentAccounts accounts;
     private final InstantSource clock;
 
     private interface Edit {
@@ -39,11 +40,12 @@ public final class Enrollments implements SecondFactors {
 
     /** Creates the service. */
     @Activate
-    public Enrollments(@Reference ClusterTree tree) {
-        this(tree, InstantSource.system());
+    public Enrollments(@Reference ClusterTree tree, @Reference CurrentAccounts accounts) {
+        this(tree, accounts, InstantSource.system());
     }
 
-    Enrollments(ClusterTree tree, InstantSource clock) {
+    Enrollments(ClusterTree tree, CurrentAccounts accounts, InstantSource clock) {
+        this.accounts = accounts;
         this.files = new TreeFiles(tree);
         this.store = new FactorStore(tree);
         this.clock = clock;
@@ -139,7 +141,7 @@ public final class Enrollments implements SecondFactors {
     /** Returns the factors before the change. In this order of writes, a failure never leaves the mark without a factor. */
     private UserFactors change(String user, Edit edit) throws AccessRefusedException, InterruptedException {
         try (var _ = store.lock()) {
-            var config = UserConfig.parse(files.content(AccountFiles.USERS).orElse(new byte[0]));
+            var config = accounts.get().config();
             var fields = config.entries(Kind.USER).get(user);
             if (fields == null) {
                 throw new AccessRefusedException("user " + user + " does not exist");

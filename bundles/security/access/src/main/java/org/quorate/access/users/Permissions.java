@@ -1,22 +1,25 @@
 package org.quorate.access.users;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Pool;
 import org.quorate.access.UserConfig;
 import org.quorate.access.UserConfig.Kind;
 import org.quorate.access.UserConfig.Rule;
 
-/** Evaluates the ACL of one version of {@code user.cfg}. Immutable. */
-final class Permissions {
+/** Indexes one version of {@code user.cfg}, and evaluates its ACL. The cost of one check does not grow with the file. Immutable. */
+class Permissions {
     /** Appended to a path, stands for the paths below it that have no ACL entry of their own. */
     static final String BELOW = "/*";
 
@@ -26,8 +29,10 @@ final class Permissions {
     private final Map<String, Account> users = new HashMap<>();
     private final Map<String, Token> tokens = new HashMap<>();
     private final Map<String, Set<String>> roles;
-    private final Set<String> pluginPrivileges;
-    private final Map<String, List<Rule>> rulesBySubject;
+    private final Set<String> namedPrivileges = new TreeSet<>(Roles.PRIVILEGES);
+    private final UserConfig config;
+    private final List<Rule> rules;
+    private final Map<String, NavigableMap<String, Set<Rule>>> rulesBySubject = new HashMap<>();
 
     /** The groups of each user, as ACL entries name them. */
     private final Map<String, List<String>> groupsByUser = new HashMap<>();
@@ -58,8 +63,8 @@ final class Permissions {
         }
     }
 
-    Permissions(UserConfig config, Set<String> pluginPrivileges) {
-        this.pluginPrivileges = pluginPrivileges;
+    Permissions(UserConfig config) {
+        this.config = config;
         config.entries(Kind.USER)
                 .forEach((id, fields) -> users.put(
                         id,
@@ -75,7 +80,12 @@ final class Permissions {
                         .computeIfAbsent(user, _ -> new ArrayList<>())
                         .add(UserConfig.GROUP + group)));
         roles = lists(config.entries(Kind.ROLE), "privs");
-        rulesBySubject = config.rules().stream().collect(Collectors.groupingBy(Rule::subject));
+        roles.values().forEach(namedPrivileges::addAll);
+        rules = config.rules();
+        rules.forEach(rule -> rulesBySubject
+                .computeIfAbsent(rule.subject(), _ -> new TreeMap<>())
+                .computeIfAbsent(rule.path(), _ -> new HashSet<>())
+                .add(rule));
         for (var pool : config.pools().values()) {
             pool.memberPaths()
                     .forEach(member -> poolsByMember
@@ -85,7 +95,16 @@ final class Permissions {
     }
 
     static Permissions of(String file) {
-        return new Permissions(UserConfig.parse(file), Set.of());
+        return new Permissions(UserConfig.parse(file));
+    }
+
+    UserConfig config() {
+        return config;
+    }
+
+    /** Returns the ACL entries in file order. */
+    List<Rule> rules() {
+        return rules;
     }
 
     /** Returns the users by id, such as {@code joe@pve}. */
@@ -134,7 +153,8 @@ final class Permissions {
         return held(principal, path).test(privilege);
     }
 
-    private Predicate<String> held(String principal, String path) {
+    /** Returns a test for the privileges of a user or token on a path. */
+    Predicate<String> held(String principal, String path) {
         if (!exists(principal)) {
             return _ -> false;
         }
@@ -148,34 +168,29 @@ final class Permissions {
         return poolsByMember;
     }
 
-    /** Returns the privileges that any role or plugin names. */
+    /** Returns the privileges that any role names. */
     Set<String> namedPrivileges() {
-        var all = new TreeSet<>(Roles.PRIVILEGES);
-        all.addAll(pluginPrivileges);
-        roles.values().forEach(all::addAll);
-        return all;
+        return namedPrivileges;
     }
 
     /** Returns the privileges of a user or token on a path, each with whether it also applies below. */
-    Map<String, Boolean> privileges(String principal, String path) {
+    Map<String, Boolean> privileges(String principal, String path, Set<String> pluginPrivileges) {
         var here = held(principal, path);
         var below = held(principal, path + BELOW);
         var privileges = new TreeMap<String, Boolean>();
-        namedPrivileges().stream().filter(here).forEach(privilege -> privileges.put(privilege, below.test(privilege)));
+        Stream.concat(namedPrivileges.stream(), pluginPrivileges.stream())
+                .filter(here)
+                .forEach(privilege -> privileges.put(privilege, below.test(privilege)));
         return privileges;
     }
 
     /** Returns the privileges of a user or token on the top-level paths, the paths of ACL entries and the members of pools. */
-    Map<String, Map<String, Boolean>> privileges(String principal) {
+    Map<String, Map<String, Boolean>> privileges(String principal, Set<String> pluginPrivileges) {
         var paths = new TreeSet<>(TOP_LEVEL);
         paths.addAll(poolsByMember.keySet());
-        rulesBySubject.values().stream()
-                .flatMap(List::stream)
-                .map(Rule::path)
-                .filter(path -> path.startsWith("/"))
-                .forEach(paths::add);
+        rules.stream().map(Rule::path).filter(path -> path.startsWith("/")).forEach(paths::add);
         var all = new TreeMap<String, Map<String, Boolean>>();
-        paths.forEach(path -> all.put(path, privileges(principal, path)));
+        paths.forEach(path -> all.put(path, privileges(principal, path, pluginPrivileges)));
         all.values().removeIf(Map::isEmpty);
         return all;
     }
@@ -185,24 +200,36 @@ final class Permissions {
         return groupsByUser.getOrDefault(user, List.of());
     }
 
-    /** Returns the ACL entries that determine the privileges of a user or token. */
-    List<Rule> rulesFor(String principal) {
+    /** Returns the subjects whose ACL entries determine the privileges of a user or token. */
+    Set<String> subjectsOf(String principal) {
         var user = UserConfig.userOf(principal);
-        var subjects = new TreeSet<>(groupsOf(user));
+        var subjects = new HashSet<>(groupsOf(user));
         subjects.add(user);
         subjects.add(principal);
-        return subjects.stream()
-                .flatMap(subject -> rulesBySubject.getOrDefault(subject, List.of()).stream())
-                .toList();
+        return subjects;
     }
 
-    /** Returns whether the entries nearest to the path grant the privilege. A subject's own entries beat those of its groups. */
-    boolean allow(String subject, String privilege, String path) {
-        return granted(subject, path).test(privilege);
+    /** Returns the ACL entries of a user, token or group by path. */
+    NavigableMap<String, Set<Rule>> entriesOf(String subject) {
+        return rulesBySubject.getOrDefault(subject, Collections.emptyNavigableMap());
     }
 
-    /** A member of a pool also gets the roles on the pool. {@code NoAccess} on either side cancels both. */
-    private Predicate<String> granted(String subject, String path) {
+    /** Returns a value that is equal for two users or tokens only if they have the same privileges for the same reasons. */
+    Object profile(String principal) {
+        var user = UserConfig.userOf(principal);
+        boolean isIndividual = user.equals(UserConfig.ROOT)
+                || rulesBySubject.containsKey(user)
+                || rulesBySubject.containsKey(principal);
+        return isIndividual
+                ? principal
+                : List.of(exists(principal), isSeparate(principal), user.equals(principal), groupsOf(user));
+    }
+
+    /**
+     * Returns a test for the privileges that the entries nearest to the path grant. A subject's own entries beat those of its groups. A member of
+     * a pool also gets the roles on the pool. {@code NoAccess} on either side cancels both.
+     */
+    Predicate<String> granted(String subject, String path) {
         var normal = UserConfig.normalize(path);
         var found = new TreeSet<>(rolesAt(subject, normal));
         poolsByMember.getOrDefault(normal, List.of()).forEach(pool -> found.addAll(rolesAt(subject, pool)));
@@ -228,8 +255,8 @@ final class Permissions {
     private Set<String> roles(List<String> subjects, String path, boolean itself) {
         var found = new TreeSet<String>();
         for (var subject : subjects) {
-            for (var rule : rulesBySubject.getOrDefault(subject, List.of())) {
-                if (rule.path().equals(path) && (rule.propagates() || itself)) {
+            for (var rule : entriesOf(subject).getOrDefault(path, Set.of())) {
+                if (rule.propagates() || itself) {
                     found.add(rule.role());
                 }
             }

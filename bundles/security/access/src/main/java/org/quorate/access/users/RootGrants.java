@@ -3,6 +3,7 @@ package org.quorate.access.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.support.Sha256;
+import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
 /**
@@ -19,7 +21,7 @@ import org.quorate.tree.TreeException;
  *
  * @param upgrading whether the tokens come from a release without grants; they then count as granted until the file exists
  */
-record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
+record RootGrants(TreeFiles files, CurrentAccounts accounts, BooleanSupplier upgrading) {
     static final String FILE = "priv/token-grants.cfg";
 
     private static final String HEADER =
@@ -34,6 +36,11 @@ record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
         }
     }
 
+    /** Creates the grants of a cluster that needs no upgrade. */
+    RootGrants(ClusterTree tree, CurrentAccounts accounts) {
+        this(new TreeFiles(tree), accounts, () -> false);
+    }
+
     boolean isRecorded() {
         return files.content(FILE).isPresent();
     }
@@ -44,7 +51,8 @@ record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
 
     /** Returns the grants that match a current secret. */
     List<Grant> valid() {
-        return stored().filter(grant -> hashes(grant.token).anyMatch(grant.hash::equals))
+        var secrets = new Secrets(files).byToken();
+        return stored().filter(grant -> hashes(secrets, grant.token).anyMatch(grant.hash::equals))
                 .toList();
     }
 
@@ -63,11 +71,12 @@ record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
 
     /** Returns the tokens that the ACL alone makes root-equivalent. */
     List<Grant> candidates() {
-        var permissions = Permissions.of(files.text(AccountFiles.USERS));
+        var permissions = accounts.get();
+        var secrets = new Secrets(files).byToken();
         return permissions.tokens().keySet().stream()
                 .sorted()
                 .filter(token -> permissions.holds(token, Delegation.GRANT, "/"))
-                .flatMap(token -> hashes(token).map(hash -> new Grant(token, hash, true)))
+                .flatMap(token -> hashes(secrets, token).map(hash -> new Grant(token, hash, true)))
                 .toList();
     }
 
@@ -89,7 +98,9 @@ record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
             var others = files.text(FILE)
                     .lines()
                     .filter(line -> !line.strip().split("\\s", 2)[0].equals(token));
-            var own = hashes(token).filter(_ -> granted).map(hash -> new Grant(token, hash, false).line());
+            var own = hashes(new Secrets(files).byToken(), token)
+                    .filter(_ -> granted)
+                    .map(hash -> new Grant(token, hash, false).line());
             files.put(
                     FILE,
                     Stream.concat(others, own)
@@ -108,8 +119,8 @@ record RootGrants(TreeFiles files, BooleanSupplier upgrading) {
                 .toList();
     }
 
-    private Stream<String> hashes(String token) {
-        return new Secrets(files).of(token).map(RootGrants::hash);
+    private static Stream<String> hashes(Map<String, List<String>> secrets, String token) {
+        return secrets.getOrDefault(token, List.of()).stream().map(RootGrants::hash);
     }
 
     private static String hash(String secret) {

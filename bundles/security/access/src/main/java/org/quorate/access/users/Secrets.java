@@ -3,6 +3,9 @@ package org.quorate.access.users;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.access.files.TreeFiles;
 import org.quorate.tree.TreeException;
@@ -22,12 +25,21 @@ final class Secrets {
     }
 
     Stream<String> of(String token) {
-        var start = token + " ";
+        return entries().filter(entry -> entry.getKey().equals(token)).map(Map.Entry::getValue);
+    }
+
+    Map<String, List<String>> byToken() {
+        return entries()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    private Stream<Map.Entry<String, String>> entries() {
         return files.text(FILE)
                 .lines()
-                .filter(line -> line.startsWith(start))
-                .map(line -> line.substring(start.length()).strip())
-                .filter(known -> !known.isEmpty());
+                .map(line -> line.split(" ", 2))
+                .filter(fields -> fields.length == 2 && !fields[1].isBlank())
+                .map(fields -> Map.entry(fields[0], fields[1].strip()));
     }
 
     void set(String token, String secret) throws TreeException, InterruptedException {

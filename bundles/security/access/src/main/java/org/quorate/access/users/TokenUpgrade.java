@@ -29,6 +29,7 @@ public final class TokenUpgrade {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     private final ClusterTree tree;
+    private final CurrentAccounts accounts;
     private final UpgradeMark mark;
     private final Supplier<List<NodeRelease>> releases;
     private final ScheduledExecutorService timer =
@@ -38,11 +39,16 @@ public final class TokenUpgrade {
 
     /** Creates the component. */
     @Activate
-    public TokenUpgrade(@Reference ClusterTree tree, @Reference NodeHome home, @Reference ClusterStatus status) {
-        this(tree, new UpgradeMark(home.state()), () -> NodeRelease.of(status));
+    public TokenUpgrade(
+            @Reference ClusterTree tree,
+            @Reference NodeHome home,
+            @Reference ClusterStatus status,
+            @Reference CurrentAccounts accounts) {
+        this(tree, accounts, new UpgradeMark(home.state()), () -> NodeRelease.of(status));
     }
 
-    TokenUpgrade(ClusterTree tree, UpgradeMark mark, Supplier<List<NodeRelease>> releases) {
+    TokenUpgrade(ClusterTree tree, CurrentAccounts accounts, UpgradeMark mark, Supplier<List<NodeRelease>> releases) {
+        this.accounts = accounts;
         this.tree = tree;
         this.mark = mark;
         this.releases = releases;
@@ -65,7 +71,7 @@ public final class TokenUpgrade {
     }
 
     RootGrants grants() {
-        return new RootGrants(new TreeFiles(tree), this::isUpgrading);
+        return new RootGrants(new TreeFiles(tree), accounts, this::isUpgrading);
     }
 
     /** A cluster can also be upgraded by adding new nodes. The tokens of Proxmox VE never had root access. */

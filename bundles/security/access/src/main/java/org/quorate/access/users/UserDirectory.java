@@ -39,7 +39,7 @@ public final class UserDirectory implements AccessControl {
             Pattern.compile("((" + UserConfig.ANY_USER_ID + ")!" + UserConfig.NAME + ")=([!-~]{1,128})");
 
     private final ClusterTree tree;
-    private final ParsedFile<Permissions> permissions;
+    private final CurrentAccounts accounts;
     private final FactorStore factors;
     private final FactorVerifier verifier;
     private final Passwords passwords;
@@ -64,17 +64,17 @@ public final class UserDirectory implements AccessControl {
     }
 
     UserDirectory(ClusterTree tree, InstantSource clock) {
-        this(tree, clock, new TicketKeys(tree), new RootGrants(new TreeFiles(tree), () -> false));
+        this(tree, clock, new TicketKeys(tree), new RootGrants(tree, new CurrentAccounts(tree)));
     }
 
-    private UserDirectory(ClusterTree tree, InstantSource clock, TicketKeys keys, RootGrants grants) {
+    UserDirectory(ClusterTree tree, InstantSource clock, TicketKeys keys, RootGrants grants) {
         this.grants = grants;
         this.tree = tree;
         this.clock = clock;
         var files = new TreeFiles(tree);
         this.realms = new Realms(files);
         this.passwords = new Passwords(files, realms);
-        this.permissions = new ParsedFile<>(files, AccountFiles.USERS, Permissions::of);
+        this.accounts = grants.accounts();
         this.factors = new FactorStore(tree);
         this.verifier = new FactorVerifier(factors);
         this.secrets = new Secrets(files);
@@ -241,7 +241,7 @@ public final class UserDirectory implements AccessControl {
     }
 
     private Permissions permissions() {
-        return permissions.current();
+        return accounts.get();
     }
 
     /** Empty if the ticket is not good. */

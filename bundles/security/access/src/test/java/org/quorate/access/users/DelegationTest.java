@@ -42,7 +42,7 @@ class DelegationTest {
             help@pve   | group:barred:::                          | on /vms/100,
             help@pve   | user:left@pve:1:0::::::                  | left@pve would gain
             help@pve   | role:Own:Sys.Modify,Permissions.Modify:  | Permissions.Modify on /access,
-            help@pve   | token:admin@pve!new:0:0::                | admin@pve!new would gain
+            help@pve   | token:admin@pve!new:0:0::                | admin@pve has Group.Allocate on /
             help@pve!t | token:help@pve!t:0:0::                   | help@pve!t would gain
             help@pve!t | token:help@pve!new:0:0::                 | help@pve!new would gain
             node@pve   | acl:1:/nodes:node@pve:PVEAuditor:        | node@pve would gain

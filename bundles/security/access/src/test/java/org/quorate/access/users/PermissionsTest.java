@@ -40,7 +40,7 @@ class PermissionsTest {
         "ann@pve!watch, Sys.Syslog, /, false",
     })
     void theNearestRuleCounts(String user, String privilege, String path, boolean allowed) {
-        assertThat(PERMISSIONS.allow(user, privilege, path)).isEqualTo(allowed);
+        assertThat(PERMISSIONS.granted(user, path).test(privilege)).isEqualTo(allowed);
     }
 
     @Test

@@ -53,6 +53,7 @@ class RootGrantsTest {
         }
         return new TokenUpgrade(
                 tree,
+                new CurrentAccounts(tree),
                 mark,
                 () -> List.of(
                         new NodeRelease(2, "n2", true, Optional.of(peerVersion).filter(text -> !text.isEmpty()))));

@@ -67,7 +67,7 @@ class SecondFactorsTest {
     private int client;
     private final UserDirectory one = new UserDirectory(tree, () -> now);
     private final UserDirectory two = new UserDirectory(tree, () -> now);
-    private final Enrollments factors = new Enrollments(tree, () -> now);
+    private final Enrollments factors = new Enrollments(tree, new CurrentAccounts(tree), () -> now);
 
     @BeforeEach
     void setUp() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,12 +103,12 @@ class SiteAccountsTest {
     @Test
     void effectivePrivilegesCoverPoolMembersAndShowPropagation() {
         var permissions = Permissions.of(SITE + "token:adm@pve!t:0:1::\nacl:0:/vms:adm@pve!t:Administrator:");
-        var pooler = permissions.privileges("pooler@pve");
+        var pooler = permissions.privileges("pooler@pve", Set.of());
         assertThat(pooler).containsOnlyKeys("/pool/web", "/vms/100");
         assertThat(pooler.get("/pool/web")).containsEntry("VM.Audit", true);
         assertThat(pooler.get("/vms/100")).containsEntry("VM.Audit", false);
-        assertThat(permissions.privileges("adm@pve!t")).containsOnlyKeys("/vms");
-        assertThat(permissions.privileges("adm@pve!t", "/vms/"))
+        assertThat(permissions.privileges("adm@pve!t", Set.of())).containsOnlyKeys("/vms");
+        assertThat(permissions.privileges("adm@pve!t", "/vms/", Set.of()))
                 .containsEntry("VM.Clone", false)
                 .doesNotContainKey("Sys.Modify");
     }
