@@ -10,6 +10,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.SecretMask;
 
 /** A record as one line: time, level, logger, message. A stack trace follows only where the logger is at DEBUG. */
 final class LogLine {
@@ -46,7 +47,7 @@ final class LogLine {
                 && Logger.getLogger(String.valueOf(record.getLoggerName())).isLoggable(Level.FINE)) {
             var trace = new StringWriter();
             thrown.printStackTrace(new PrintWriter(trace, true));
-            text.append(trace);
+            text.append(SecretMask.text(trace.toString()));
         }
         return text.toString();
     }
@@ -86,7 +87,7 @@ final class LogLine {
         if (thrown != null) {
             message = message + ": " + reason(thrown);
         }
-        return message.strip().replaceAll("\\s*\\R\\s*", " | ");
+        return SecretMask.text(message).strip().replaceAll("\\s*\\R\\s*", " | ");
     }
 
     /** The innermost message says what happened; the ones around it only where. */

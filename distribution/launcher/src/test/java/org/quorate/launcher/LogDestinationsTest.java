@@ -190,4 +190,20 @@ class LogDestinationsTest {
         assertThat(new LibraryNoise(() -> false).isLoggable(record)).isTrue();
         assertThat(new LibraryNoise(() -> true).isLoggable(record)).isFalse();
     }
+
+    @Test
+    void noDestinationReceivesCredentials() throws Exception {
+        var destinations = destinations(false);
+        destinations.use(rules("to_stderr: yes; debug: on"));
+        var record = new LogRecord(Level.WARNING, "cannot read {0}");
+        record.setParameters(new Object[] {"https://ann:hunter2@example.org/"});
+        record.setThrown(new IllegalStateException("password=hunter2"));
+        var logger = Logger.getLogger("org.quorate.launcher.masking");
+        logger.setLevel(Level.FINE);
+        record.setLoggerName(logger.getName());
+        destinations.publish(record);
+        destinations.close();
+        assertThat(stderr.toString(UTF_8)).contains("https://***@", "\tat ").doesNotContain("hunter2");
+        assertThat(syslog).singleElement().asString().doesNotContain("hunter2");
+    }
 }

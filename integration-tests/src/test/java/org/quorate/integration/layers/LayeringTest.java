@@ -317,6 +317,7 @@ class LayeringTest {
     void theLauncherOnlyStartsANode() {
         checkProgram(
                 "launcher",
+                "access", // the log masks secrets
                 "node..",
                 "support",
                 "threads..",

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.SecretMask;
 import org.quorate.operations.declaration.CommandSyntax;
 import org.quorate.operations.declaration.CommandSyntax.Argument;
 import org.quorate.operations.declaration.Rule;
@@ -184,12 +185,13 @@ public final class CommandLine {
         return items.stream()
                 .map(item -> " " + item.prefix
                         + item.value
-                                .map(value ->
-                                        recorded.test(item.name, value) ? value : item.prefix.isEmpty() ? "..." : "***")
+                                .map(value -> recorded.test(item.name, value)
+                                        ? SecretMask.text(value)
+                                        : item.prefix.isEmpty() ? "..." : SecretMask.MASK)
                                 // If an operand was forgotten, password=VALUE may have taken its place.
                                 .map(value -> succeeded || !item.prefix.isEmpty()
                                         ? value
-                                        : value.replaceFirst("(?s)=.+", "=***"))
+                                        : value.replaceFirst("(?s)=.+", "=" + SecretMask.MASK))
                                 .orElse(""))
                 .collect(Collectors.joining());
     }

@@ -15,6 +15,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.quorate.access.SecretMask;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
 import org.quorate.containment.PluginFaults;
@@ -208,7 +209,8 @@ public final class RouteDispatcher {
         parameters.forEach((name, values) -> {
             if (status == OK || binding.declaration().parameters().containsKey(name)) {
                 var value = String.join(",", values);
-                details.add(name + "=" + (binding.isRecorded(name, value, status == OK) ? quoted(value) : "***"));
+                details.add(
+                        name + "=" + (binding.isRecorded(name, value, status == OK) ? quoted(value) : SecretMask.MASK));
             }
         });
         audit.completed(
@@ -222,7 +224,7 @@ public final class RouteDispatcher {
 
     /** Quotes a value that could be mistaken for further parameters. */
     private static String quoted(String value) {
-        var text = Excerpt.of(value, MAX_RECORDED_CHARS);
+        var text = Excerpt.of(SecretMask.text(value), MAX_RECORDED_CHARS);
         return text.matches("[^\\s'()]*") ? text : "'" + text.replace("'", "''") + "'";
     }
 }

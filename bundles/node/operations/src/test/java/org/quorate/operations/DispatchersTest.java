@@ -287,4 +287,15 @@ class DispatchersTest {
         assertThatThrownBy(() -> new DirectCalls(new Misspelled()))
                 .hasMessage("Misspelled.show: the operation has no parameter rack");
     }
+
+    @Test
+    void aCredentialInsideADeclaredParameterIsMasked() throws Exception {
+        var url = "https://ann:" + "1234".repeat(55) + "@example.org/";
+        calls.request(new RootCaller(), "PUT /nodes/n1/disks/100", "note=" + url);
+        calls.command("disk", "attach", "100", "--note", "https://ann:1234@example.org/");
+        assertThat(records)
+                .containsExactly(
+                        "root@pam PUT nodes/n1/disks/100: 200 (note=https://***@example.org/)",
+                        "root@pam disk:attach 100 --note https://***@example.org/: done");
+    }
 }

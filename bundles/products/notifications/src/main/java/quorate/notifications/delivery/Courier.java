@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.quorate.access.SecretMask;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 import quorate.notifications.config.Entry;
@@ -117,9 +118,11 @@ public final class Courier {
 
     /** A server may quote what it has received. */
     private static String withoutSecrets(String problem, Entry target) {
-        return Stream.concat(target.all("password").stream(), Pair.values(target.all("secret")).values().stream())
+        var secrets = Stream.concat(
+                        target.all("password").stream(), Pair.values(target.all("secret")).values().stream())
                 .filter(secret -> !secret.isEmpty())
                 .flatMap(secret -> Stream.of(secret, Pair.encode(secret), Template.urlEncode(secret)))
-                .reduce(problem, (text, secret) -> text.replace(secret, "***"));
+                .toList();
+        return SecretMask.text(SecretMask.values(problem, secrets));
     }
 }

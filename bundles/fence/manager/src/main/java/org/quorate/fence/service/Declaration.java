@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.access.SecretMask;
 import org.quorate.fence.FenceAgentInfo;
 import org.quorate.fence.config.FenceConfig;
 import org.quorate.fence.config.Step;
@@ -128,7 +129,7 @@ record Declaration(AgentMetadata metadata, Map<String, ParameterRule> rules, Tra
                         String.valueOf(parameter.description()),
                         rule(parameter).required(),
                         isSecret(parameter),
-                        rule(parameter).defaultValue().map(value -> isSecret(parameter) ? Secrets.MASK : value)))
+                        rule(parameter).defaultValue().map(value -> isSecret(parameter) ? SecretMask.MASK : value)))
                 .toList();
     }
 }

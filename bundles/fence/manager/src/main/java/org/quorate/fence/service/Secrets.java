@@ -1,18 +1,15 @@
 package org.quorate.fence.service;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.quorate.access.SecretMask;
 
 /** Removes secret values from text that comes from an agent. */
 final class Secrets {
-    static final String MASK = "***";
-
     /** Bounds the copy of a chain of causes, which can be circular. */
     private static final int MAX_CAUSES = 8;
 
-    /** The longest first, because one value can contain another. */
     private final List<String> values;
 
     /** A copy of a throwable that keeps its class name and stack trace. */
@@ -31,19 +28,11 @@ final class Secrets {
     }
 
     Secrets(Collection<String> values) {
-        this.values = values.stream()
-                .map(String::strip)
-                .filter(value -> !value.isEmpty())
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .toList();
+        this.values = values.stream().map(String::strip).toList();
     }
 
     String redact(@Nullable String text) {
-        var redacted = text == null ? "the agent gave no reason" : text;
-        for (var value : values) {
-            redacted = redacted.replace(value, MASK);
-        }
-        return redacted;
+        return text == null ? "the agent gave no reason" : SecretMask.values(text, values);
     }
 
     /** Returns a copy that is safe to log. */

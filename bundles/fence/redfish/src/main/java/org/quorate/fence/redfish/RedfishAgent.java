@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.osgi.service.component.annotations.Component;
+import org.quorate.access.SecretMask;
 import org.quorate.fence.redfish.RedfishException.Kind;
 import org.quorate.spi.fence.AgentAction;
 import org.quorate.spi.fence.AgentAnswer;
@@ -64,8 +65,7 @@ public final class RedfishAgent implements FenceAgent {
 
     /** A message can quote the BMC. The password is removed first, because the node would not recognize a part of it. */
     private static String printable(String message, String password) {
-        var line = (password.isEmpty() ? message : message.replace(password, "***"))
-                .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
+        var line = SecretMask.values(message, List.of(password)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ");
         return line.length() > MAX_MESSAGE_CHARS ? line.substring(0, MAX_MESSAGE_CHARS) + "..." : line;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Function;
+import org.quorate.access.SecretMask;
 import org.quorate.spi.command.Audited;
 
 /** Decides which calls are audited, and which of their arguments are recorded. */
@@ -15,9 +16,6 @@ final class AuditPolicy {
     /** The commands of Apache Felix that change the framework; they cannot carry {@link Audited}. */
     private static final Set<String> FELIX = Set.of(
             "install", "uninstall", "start", "stop", "update", "refresh", "resolve", "frameworklevel", "bundlelevel");
-
-    /** Options such as {@code --cipassword}, whose values are never recorded. */
-    private static final String PASSWORD_OPTION = "--?[a-z]*password";
 
     private AuditPolicy() {}
 
@@ -27,10 +25,7 @@ final class AuditPolicy {
             return program.auditedArguments(leading(arguments, Integer.MAX_VALUE));
         }
         if (scope.equals("felix") && FELIX.contains(function)) {
-            // The URL of a bundle may contain a password.
-            return Optional.of(arguments.stream()
-                    .map(argument -> String.valueOf(argument).replaceAll("//[^/]*@", "//"))
-                    .toList());
+            return Optional.of(leading(arguments, Integer.MAX_VALUE));
         }
         var name = target instanceof Function ? "execute" : function;
         var overloads = Arrays.stream(target.getClass().getMethods())
@@ -54,11 +49,8 @@ final class AuditPolicy {
     }
 
     private static List<String> leading(List<Object> arguments, int limit) {
-        var shown = new ArrayList<String>();
-        arguments.stream().limit(limit).map(String::valueOf).forEach(argument -> {
-            boolean secret = !shown.isEmpty() && shown.getLast().matches(PASSWORD_OPTION);
-            shown.add(secret ? "***" : argument.replaceFirst("(?s)^(" + PASSWORD_OPTION + "=).*", "$1***"));
-        });
+        var shown = new ArrayList<>(SecretMask.arguments(
+                arguments.stream().limit(limit).map(String::valueOf).toList()));
         if (arguments.size() > limit) {
             shown.add("...");
         }

@@ -15,6 +15,7 @@ import org.apache.felix.gogo.runtime.Token;
 import org.apache.felix.service.command.CommandSession;
 import org.jline.reader.LineReader;
 import org.jline.reader.impl.history.DefaultHistory;
+import org.quorate.access.SecretMask;
 import org.quorate.shell.guard.GuardedCommand;
 import org.quorate.shell.language.Quotes;
 import org.quorate.shell.language.Rewriter;
@@ -27,8 +28,7 @@ final class CommandHistory extends DefaultHistory {
     /** For what no declaration covers: misspelled commands, variables, and the commands of Gogo and Felix. */
     private static final Pattern SECRET_WORDS = Pattern.compile("(?i)pass|pwd|secret|token|credential|key");
 
-    private static final Pattern SECRET_VALUE = Pattern.compile(
-            "(?i)(pass\\w*|secret|token)\\s*=|--pass\\w*\\s+[^-\\s]|://[^/\\s]*@|>\\s*\\S*priv/|\\beval\\s");
+    private static final Pattern SECRET_SYNTAX = Pattern.compile("(?i)--pass\\w*\\s+[^-\\s]|>\\s*\\S*priv/|\\beval\\s");
 
     private final CommandSession session;
 
@@ -54,7 +54,9 @@ final class CommandHistory extends DefaultHistory {
     /** A line with a syntax error counts as secret, because its commands are unknown. */
     private boolean hasSecret(String line) {
         try {
-            return SECRET_VALUE.matcher(line).find() || hasSecret(Rewriter.parse(line));
+            return SecretMask.containsSecret(line)
+                    || SECRET_SYNTAX.matcher(line).find()
+                    || hasSecret(Rewriter.parse(line));
         } catch (SyntaxError _) {
             return true;
         }

@@ -136,7 +136,7 @@ class AuditingProxyTest {
     void felixCommandsAreRecordedWithoutCredentials() {
         assertThat(AuditPolicy.recorded(
                         "felix", "install", new Object(), List.of("https://ann:secret@example.org/a.jar")))
-                .contains(List.of("https://example.org/a.jar"));
+                .contains(List.of("https://***@example.org/a.jar"));
         assertThat(AuditPolicy.recorded("felix", "lb", new Object(), List.of())).isEmpty();
     }
 

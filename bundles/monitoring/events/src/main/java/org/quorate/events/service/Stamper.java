@@ -3,10 +3,11 @@ package org.quorate.events.service;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import org.quorate.access.SecretMask;
 import org.quorate.events.Event;
 import org.quorate.events.Occurrence;
 
-/** Turns occurrences into events of bounded size. Not thread safe. */
+/** Turns occurrences into events of bounded size, without secrets. Not thread safe. */
 final class Stamper {
     static final int MAX_TEXT_CHARS = 1000;
     private static final int MAX_KEY_CHARS = 64;
@@ -28,13 +29,15 @@ final class Stamper {
                 .limit(MAX_FIELDS)
                 .forEach(field -> data.put(
                         shortened(field.getKey(), MAX_KEY_CHARS),
-                        field.getValue() instanceof String text ? shortened(text, MAX_TEXT_CHARS) : field.getValue()));
+                        field.getValue() instanceof String text
+                                ? shortened(SecretMask.text(text), MAX_TEXT_CHARS)
+                                : field.getValue()));
         var bounded = new Occurrence(
                 what.type(),
                 what.severity(),
-                shortened(what.message(), MAX_TEXT_CHARS),
+                shortened(SecretMask.text(what.message()), MAX_TEXT_CHARS),
                 shortened(what.actor(), MAX_TEXT_CHARS),
-                shortened(what.reason(), MAX_TEXT_CHARS),
+                shortened(SecretMask.text(what.reason()), MAX_TEXT_CHARS),
                 shortened(what.cause(), MAX_TEXT_CHARS),
                 data);
         var id = node + "-" + Long.toString(clock, Character.MAX_RADIX);

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.access.Caller;
+import org.quorate.access.SecretMask;
 import org.quorate.spi.operation.Keys;
 import org.quorate.spi.operation.Lenient;
 import org.quorate.spi.operation.Operation;
@@ -27,10 +27,6 @@ import org.quorate.spi.rest.Field;
 public final class Binding {
     /** The parameter that names the node of a route below {@link RouteBinding#NODE_PREFIX}. */
     public static final String NODE = "node";
-
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)pass|secret|token|keys?$|keyring|proxy|^env$|^args$");
-    private static final Pattern SECRET_VALUE = Pattern.compile("(?i)(pass\\w{0,8}|secret|token)=|://[^/\\s]*@");
 
     private record OnNode(@Field("node name") String node) {}
 
@@ -134,8 +130,7 @@ public final class Binding {
                         .filter(open -> !open.isAnnotationPresent(Secret.class)
                                 || keys().stream().anyMatch(key -> key.split("[ :]", 2)[0].equals(name)))
                         .isPresent()
-                && !SECRET_NAME.matcher(name).find()
-                && !SECRET_VALUE.matcher(value).find();
+                && !SecretMask.isSecret(name, value);
     }
 
     /** Applies {@link Lenient} to the repeated keys and empty numbers of a command line. */

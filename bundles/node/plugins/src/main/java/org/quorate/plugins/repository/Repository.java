@@ -23,6 +23,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.xml.stream.XMLStreamException;
 import org.osgi.framework.Version;
+import org.quorate.access.SecretMask;
 import org.quorate.input.Excerpt;
 import org.quorate.input.LimitedInput;
 import org.quorate.plugin.PluginException;
@@ -36,6 +37,8 @@ public final class Repository {
     private static final int MAX_INDEX_BYTES = 8 << 20;
     private static final int MAX_QUOTE_CHARS = 400;
     private static final int TIMEOUT_MILLIS = 30_000;
+    private static final String UNSUPPORTED_URL =
+            "only https:// URLs without a user name are supported; use HTTPS, or copy the files to a directory";
 
     /** By version, but a qualifier such as rc1 precedes the release. */
     private static final Comparator<Resource> NEWEST = Comparator.comparing(
@@ -59,6 +62,10 @@ public final class Repository {
     public Repository(String location, Optional<String> caFile) throws PluginException {
         this.location = location;
         this.caFile = caFile;
+        // The errors of URI and URL would quote a part of the password.
+        if (location.contains("@") && !SecretMask.text(location).equals(location)) {
+            throw failure(UNSUPPORTED_URL);
+        }
         var full = location.matches(".*\\.xml(\\.gz)?")
                 ? location
                 : location.replaceFirst("/?$", "/") + RepositoryIndex.FILE;
@@ -150,8 +157,7 @@ public final class Repository {
             return Files.newInputStream(Path.of(uri));
         }
         if (!"https".equalsIgnoreCase(uri.getScheme()) || uri.getUserInfo() != null) {
-            throw failure(
-                    "only https:// URLs without a user name are supported; use HTTPS, or copy the files to a directory");
+            throw failure(UNSUPPORTED_URL);
         }
         var connection = (HttpsURLConnection) uri.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
@@ -191,6 +197,6 @@ public final class Repository {
     }
 
     private PluginException failure(String problem) {
-        return new PluginException("repository " + location + ": " + problem);
+        return new PluginException("repository " + SecretMask.text(location) + ": " + problem);
     }
 }

@@ -130,4 +130,12 @@ class RepositoryTest {
         context.init(keys.getKeyManagers(), null, null);
         return context;
     }
+
+    @ParameterizedTest
+    @CsvSource({"hunter2", "hunter2 x", "x/hunter2", "hunter2%"})
+    void aRefusalDoesNotQuoteThePassword(String password) {
+        assertThatThrownBy(() -> fetch(new Repository("https://ann:" + password + "@127.0.0.1:1/", NONE), NONE))
+                .hasMessageContaining("https://***@127.0.0.1:1/")
+                .hasMessageNotContaining("hunter2");
+    }
 }

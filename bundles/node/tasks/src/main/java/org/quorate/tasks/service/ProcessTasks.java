@@ -160,7 +160,7 @@ public final class ProcessTasks implements Tasks {
     @Override
     public List<String> log(Task task) throws IOException {
         var upid = Upid.parse(task.upid().toString()).orElseThrow(() -> new IOException("invalid UPID " + task.upid()));
-        return Files.readAllLines(directory.resolve(upid.toString()));
+        return TaskLog.lines(directory.resolve(upid.toString()));
     }
 
     @Override

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.quorate.access.SecretMask;
 import org.quorate.tasks.Task;
 import org.quorate.tasks.Upid;
 
@@ -21,12 +23,17 @@ final class TaskLog {
         var lines = Files.readAllLines(file);
         var last = lines.isEmpty() ? "" : lines.getLast();
         if (last.startsWith(RESULT)) {
-            var result = last.substring(RESULT.length());
+            var result = SecretMask.text(last.substring(RESULT.length()));
             return finished(upid, file, result.startsWith(ERROR) ? result.substring(ERROR.length()) : result);
         }
         return process(upid).isPresent()
                 ? new Task(upid, Optional.empty(), "")
                 : finished(upid, file, "unexpected status");
+    }
+
+    /** Returns the lines of a log without secrets. A child process writes its log directly, so that file is not masked. */
+    static List<String> lines(Path file) throws IOException {
+        return SecretMask.text(Files.readString(file)).lines().toList();
     }
 
     private static Task finished(Upid upid, Path file, String exitStatus) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
+import org.quorate.access.SecretMask;
 import org.quorate.tasks.Cancellation;
 import org.quorate.tasks.Tasks;
 import org.quorate.tasks.Upid;
@@ -68,7 +69,8 @@ record ThreadTask(Upid upid, Path file) {
     }
 
     /** A log that cannot be written must not abort the work. */
-    private void append(String line) {
+    private void append(String text) {
+        var line = SecretMask.text(text);
         try {
             Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
         } catch (IOException e) {

@@ -40,4 +40,16 @@ class ProcessTasksTest {
     private static <T> T idle(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null));
     }
+
+    @Test
+    void theLogOfAProgramOrOfAnOlderReleaseIsMaskedWhenItIsRead(@TempDir Path directory) throws Exception {
+        var home = new NodeHome(directory, directory, Optional.empty(), Optional.empty());
+        var old = ThreadTask.create(Files.createDirectories(home.log().resolve("tasks")), "n1", "x", "", "root@pam");
+        Files.writeString(old.file(), "TASK ERROR: https://ann:hunter2@example.org/\n");
+        var tasks =
+                new ProcessTasks(home, new NodeIdentity(1, "n1"), idle(NodeProcess.class), idle(ClusterStatus.class));
+        var task = tasks.find(old.upid(), new RootCaller()).orElseThrow();
+        assertThat(task.exitStatus()).isEqualTo("https://***@example.org/");
+        assertThat(tasks.log(task)).containsExactly("TASK ERROR: https://***@example.org/");
+    }
 }

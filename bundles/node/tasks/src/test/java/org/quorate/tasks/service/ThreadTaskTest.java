@@ -30,4 +30,14 @@ class ThreadTaskTest {
         assertThat(second.upid()).isNotEqualTo(first.upid());
         assertThat(TaskLog.read(second.upid(), second.file()).exitStatus()).isEqualTo("OK");
     }
+
+    @Test
+    void theLogAndTheResultHaveNoCredentials() throws IOException {
+        var task = ThreadTask.create(directory, "n1", "plugininstall", "acme", "root@pam");
+        task.perform(log -> {
+            log.accept("mount -o password=hunter2");
+            throw new IOException("cannot read https://ann:hunter2@example.org/");
+        });
+        assertThat(task.file()).hasContent("mount -o password=***\nTASK ERROR: cannot read https://***@example.org/");
+    }
 }

@@ -11,6 +11,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.AuditLog;
+import org.quorate.access.SecretMask;
 import org.quorate.status.ClusterLog;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -92,7 +93,7 @@ public final class BurstLog implements AuditLog {
     }
 
     private void tell(Entry entry) {
-        log.log(entry.priority(), entry.user(), entry.program(), entry.text());
+        log.log(entry.priority(), entry.user(), entry.program(), SecretMask.text(entry.text()));
     }
 
     private void tellCounted(Burst burst) {

@@ -1,5 +1,6 @@
 package org.quorate.access.audit;
 
+import org.quorate.access.SecretMask;
 import org.quorate.status.ClusterLog;
 
 /**
@@ -27,7 +28,8 @@ record Entry(int priority, String user, String program, String text) {
 
     /** Returns the record of a change. A long action is shortened, so that the log does not cut off the outcome. */
     static Entry completed(String program, String user, String action, String outcome) {
-        var shown = action.length() > MAX_ACTION_CHARS ? action.substring(0, MAX_ACTION_CHARS) + "..." : action;
+        var masked = SecretMask.text(action);
+        var shown = masked.length() > MAX_ACTION_CHARS ? masked.substring(0, MAX_ACTION_CHARS) + "..." : masked;
         return new Entry(ClusterLog.INFO, user, program, shown.replaceAll("\\p{Cc}", "?") + ": " + outcome);
     }
 

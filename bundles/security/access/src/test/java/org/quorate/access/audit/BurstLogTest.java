@@ -124,4 +124,13 @@ class BurstLogTest {
         audit.accepted("rest", "ann@pve", "192.0.2.1");
         assertThat(told).hasSize(7).last().asString().contains("rest logged in");
     }
+
+    @Test
+    void aRecordHasNoCredentials() {
+        audit.completed("plugin", "ann@pve", "install https://ann:hunter2@example.org/", "failed: token=hunter2");
+        audit.read("rest", "ann@pve", "GET acme?password=hunter2");
+        assertThat(told)
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).contains("***").doesNotContain("hunter2"));
+    }
 }
