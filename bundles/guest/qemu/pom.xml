@@ -43,5 +43,10 @@
       <artifactId>org.quorate.plugin.kit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.quorate</groupId>
+      <artifactId>org.quorate.operations</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

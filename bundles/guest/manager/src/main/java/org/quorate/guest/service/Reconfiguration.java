@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.access.Caller;
+import org.quorate.access.SecretMask;
 import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -268,7 +269,9 @@ final class Reconfiguration {
                 }
             }
             edit.set(key, value.getValue(), pending);
-            var shown = key.equals("cipassword") || key.equals(GuestEditor.DESCRIPTION) ? "" : ": " + value.getValue();
+            var shown = SecretMask.isSecret(key, value.getValue()) || key.equals(GuestEditor.DESCRIPTION)
+                    ? ""
+                    : ": " + value.getValue();
             log.accept("set " + key + shown
                     + note(pending && !value.getValue().equals(file.settings().get(key))));
         }

@@ -7,6 +7,7 @@ import static org.quorate.guest.service.TestNode.ROOT;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -199,5 +200,14 @@ class ReconfigurationTest {
         node.set(ROOT, 100, "cdrom=none");
         node.set(ROOT, 100, "delete=cdrom");
         assertThat(node.config(100)).doesNotContain("ide2");
+    }
+
+    @Test
+    void theTaskLogOmitsSecretValues() throws Exception {
+        var log = new ArrayList<String>();
+        var values = Map.of("args", "-object secret,id=s0,data=hunter2", "cipassword", "hunter2", "name", "web");
+        node.manager.configure(ROOT, "qemu", 100, values, log::add);
+        assertThat(log).contains("set args", "set cipassword", "set name: web");
+        assertThat(log).noneMatch(line -> line.contains("hunter2"));
     }
 }

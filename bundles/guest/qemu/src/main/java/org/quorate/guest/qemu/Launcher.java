@@ -68,13 +68,18 @@ record Launcher(
             Program.emulator(config)
                     .runDaemon("vm-" + guest.id(), arguments(host), TIMEOUT)
                     .lines()
+                    .map(config::withoutSecrets)
                     .forEach(log);
         } catch (IOException e) {
-            throw new IOException((e.getMessage() + " " + files.lastMessages().replace("\n", "; ")).strip(), e);
+            // The cause is omitted, because its message is not masked.
+            throw new IOException(config.withoutSecrets(
+                            e.getMessage() + " " + files.lastMessages().replace("\n", "; "))
+                    .strip());
         }
-        files.lastMessages().lines().forEach(log);
+        config.withoutSecrets(files.lastMessages()).lines().forEach(log);
         var process = MachineProcess.find(files.pid())
-                .orElseThrow(() -> new IOException("QEMU exited at once. " + files.lastMessages()));
+                .orElseThrow(
+                        () -> new IOException("QEMU exited at once. " + config.withoutSecrets(files.lastMessages())));
         CpuScope.apply(guest.id(), config.share(), process, log);
         for (var nic : config.nics()) {
             taps.connect(nic, Objects.requireNonNull(host.taps().get(nic.key())));

@@ -354,4 +354,12 @@ class QemuRuntimeTest {
     void theProbeRecognizesAWorkingAccelerator() throws Exception {
         assertThat(KvmProbe.boots(Accelerator.TCG)).isTrue();
     }
+
+    @Test
+    void aFailedStartDoesNotQuoteTheValuesOfArgs() throws Exception {
+        var guest = counter("args: -object secret,id=s0,data=hunter2,unknown=1");
+        assertThatThrownBy(() -> runtime.start(guest, log::add))
+                .hasMessageContainingAll("-object ***", "unknown")
+                .hasMessageNotContaining("hunter2");
+    }
 }

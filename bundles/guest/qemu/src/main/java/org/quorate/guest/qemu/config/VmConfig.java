@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.quorate.access.SecretMask;
 import org.quorate.guest.GuestSpec;
 import org.quorate.storage.Volume;
 
@@ -149,6 +150,13 @@ public final class VmConfig {
     /** Returns a line for each key that is accepted, but does less than in Proxmox VE. */
     public List<String> notes() {
         return notes;
+    }
+
+    /** Masks the options of {@code args} in a message of QEMU, which quotes an option that it refuses. */
+    public String withoutSecrets(String message) {
+        return SecretMask.values(
+                message,
+                extraArguments.stream().filter(word -> word.contains("=")).toList());
     }
 
     /** Returns the settings for cloud-init. */

@@ -170,7 +170,7 @@ public final class AgentOperations implements OperationProvider {
     @Allowed(value = UNRESTRICTED, path = VmFiles.VM)
     public Started exec(
             @Field("guest ID") Vmid vmid,
-            @Field(value = "the program, then each argument", pattern = "(?s).*", longest = 65_536)
+            @Secret @Field(value = "the program, then each argument", pattern = "(?s).*", longest = 65_536)
                     List<String> command,
             @Name("input-data") @Secret @Field(value = "standard input", pattern = "(?s).*", longest = 65_536)
                     Optional<String> input)
