@@ -15,7 +15,7 @@ import quorate.notifications.config.ConfigProblems;
 import quorate.notifications.config.NotificationConfig;
 import quorate.notifications.delivery.Trust;
 
-/** Shows failing targets and invalid configuration in {@code quorate doctor}. */
+/** Shows failing targets and the problems between the two configuration files in {@code quorate doctor}. */
 @Component(property = HealthCheck.NAME + "=notifications")
 public final class NotificationCheck implements HealthCheck {
     private static final String READ_LOG = "look for 'notifications:' in the node's log";
@@ -37,7 +37,7 @@ public final class NotificationCheck implements HealthCheck {
                     .filter(queue -> queue.active() && !queue.problem().isEmpty())
                     .map(NotificationCheck::failing)
                     .forEach(findings::add);
-            for (var problem : ConfigProblems.of(NotificationConfig.read(site.tree()))) {
+            for (var problem : ConfigProblems.betweenFiles(NotificationConfig.read(site.tree()))) {
                 findings.add(Finding.ofCluster(
                         Severity.WARNING, problem.toString(), "edit the file, or use 'quorate notification'"));
             }

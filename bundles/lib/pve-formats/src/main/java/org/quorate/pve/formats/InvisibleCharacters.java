@@ -29,6 +29,16 @@ public final class InvisibleCharacters {
         return visible.toString();
     }
 
+    /** Returns the first run of characters that are not invisible. */
+    static String firstWord(String text) {
+        var word = new StringBuilder();
+        text.codePoints()
+                .dropWhile(InvisibleCharacters::isInvisible)
+                .takeWhile(c -> !isInvisible(c))
+                .forEach(word::appendCodePoint);
+        return word.toString();
+    }
+
     private static boolean isInvisible(int c) {
         return " \t\r\n".indexOf(c) < 0
                 && (Character.isSpaceChar(c) || Character.isISOControl(c) || Character.getType(c) == Character.FORMAT);

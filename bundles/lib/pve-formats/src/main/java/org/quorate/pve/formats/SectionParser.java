@@ -93,13 +93,7 @@ final class SectionParser {
         var parts = WHITE_SPACE.split(line, 2);
         var key = parts[0];
         if (!syntax.isKey(key)) {
-            var intended = key.toLowerCase(Locale.ROOT).replaceFirst(":$", "");
-            report(
-                    number,
-                    "expected 'KEY VALUE'"
-                            + (syntax.isKey(intended)
-                                    ? "; did you mean " + intended + "?"
-                                    : InvisibleCharacters.hint(line)));
+            report(number, invalidKey(key, line));
         } else if (drafts.isEmpty()) {
             report(number, "expected a 'TYPE: NAME' line before this key");
         } else if (!inSection) {
@@ -114,6 +108,18 @@ final class SectionParser {
                 occurrences.computeIfAbsent(first, _ -> new TreeMap<>()).put(number, value);
             }
         }
+    }
+
+    private String invalidKey(String key, String line) {
+        var intended = key.toLowerCase(Locale.ROOT).replaceFirst(":$", "");
+        if (syntax.isKey(intended)) {
+            return "expected 'KEY VALUE'; did you mean " + intended + "?";
+        }
+        var visible = InvisibleCharacters.firstWord(key);
+        return syntax.isKey(visible)
+                ? "the key " + visible + " is ignored" + InvisibleCharacters.hint(key)
+                        + ", and put a space between the key and its value"
+                : "expected 'KEY VALUE'" + InvisibleCharacters.hint(line);
     }
 
     /** Returns the values of each repeatable key by line number, under the number of its first line. */

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SectionFileTest {
     private static final String FILE = """
@@ -126,5 +128,18 @@ class SectionFileTest {
     @Test
     void theDigestIsTheSha1OfTheFile() {
         assertThat(storage("abc").digest()).isEqualTo("a9993e364706816aba3e25717850c26c9cd0d89d");
+    }
+
+    @ParameterizedTest
+    @EnumSource(SectionSyntax.class)
+    void aKeyWithAnInvisibleCharacterIsReportedByName(SectionSyntax syntax) {
+        for (var line : List.of("author\u00a0 Ann", "author\u00a0Ann", "\u200bauthor Ann", "author\u202f")) {
+            assertThat(SectionFile.parse("a.cfg", syntax, "smtp: mail\n\t" + line)
+                            .problems())
+                    .singleElement()
+                    .asString()
+                    .startsWith("a.cfg: line 2: the key author is ignored; remove the invisible character U+")
+                    .endsWith(", and put a space between the key and its value");
+        }
     }
 }
