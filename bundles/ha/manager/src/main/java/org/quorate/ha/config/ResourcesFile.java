@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.ha.HaFile;
 import org.quorate.ha.RequestedState;
+import org.quorate.pve.formats.InvisibleCharacters;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.formats.Spelling;
 import org.quorate.pve.formats.Values;
@@ -66,6 +67,7 @@ public final class ResourcesFile {
         var options = new LinkedHashMap<>(section.properties());
         KEYS.forEach(options::remove);
         options.forEach((key, value) -> checkSpelling(check, key, value));
+        options.forEach((key, value) -> checkCharacters(check, key, value));
         var resource = new ResourceConfig(
                 section.type(),
                 section.name(),
@@ -91,6 +93,16 @@ public final class ResourcesFile {
         } else if (stops || key.equalsIgnoreCase(meant) || meant.startsWith("max_")) {
             check.warn(key, message, "it is passed to the service as an option");
         }
+    }
+
+    /** The value is not quoted, because it can be a secret. */
+    private static void checkCharacters(SectionCheck check, String key, String value) {
+        InvisibleCharacters.find(value)
+                .filter(_ -> !key.equals("comment"))
+                .ifPresent(name -> check.warn(
+                        key,
+                        key + " contains the invisible character " + name + "; remove it",
+                        "it is passed to the service unchanged"));
     }
 
     /** Returns whether a key is a number that HA reads. */

@@ -237,4 +237,13 @@ class HaConfigTest {
                         .nodes())
                 .containsExactly(new NodeAffinity("licensed", Set.of("ocf:web"), Map.of("n3", 0), true, true));
     }
+
+    @Test
+    void anInvisibleCharacterInAParameterIsReportedWithoutItsValue() {
+        var config = config("ocf: web\n\tpasswd hunter2\u00a0\n\tcomment a\u00a0b\n", "", "", "");
+        assertThat(problems(config))
+                .containsExactly(
+                        "ha/resources.cfg: line 2: ocf:web: passwd contains the invisible character U+00A0 (no-break space); remove it");
+        assertThat(service(config, "ocf:web").requested()).isEqualTo(RequestedState.STARTED);
+    }
 }

@@ -1,6 +1,7 @@
 package org.quorate.pve.formats;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,18 +68,27 @@ public record BackupJobs(List<Job> jobs, List<FormatProblem> problems) {
     public static BackupJobs parse(byte[] content) {
         // exclude-path is the one key that may be repeated; it does not select guests.
         var lines = new Lines(content);
+        var problems = new ArrayList<FormatProblem>();
         for (int index = 0; index < lines.size(); index++) {
             if (lines.get(index).matches("\\s+exclude-path\\s.*")) {
+                int number = index + 1;
+                InvisibleCharacters.find(lines.get(index))
+                        .ifPresent(name -> problems.add(new FormatProblem(
+                                FILE,
+                                number,
+                                "exclude-path contains the invisible character " + name + "; remove it")));
                 lines.set(index, "#");
             }
         }
         var file = SectionFile.parse(FILE, SectionSyntax.STANDARD, lines.bytes());
+        problems.addAll(SCHEMA.problems(file));
+        problems.sort(Comparator.comparingInt(FormatProblem::line));
         return new BackupJobs(
                 file.sections().stream()
                         .filter(section -> section.type().equals("vzdump"))
                         .map(section -> new Job(section.line(), section.properties()))
                         .toList(),
-                SCHEMA.problems(file));
+                List.copyOf(problems));
     }
 
     /** Parses {@code vzdump.cron}. */

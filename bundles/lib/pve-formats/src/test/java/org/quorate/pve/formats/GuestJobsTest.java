@@ -76,4 +76,13 @@ class GuestJobsTest {
                     .isEmpty();
         }
     }
+
+    @Test
+    void anInvisibleCharacterInAnExcludedPathIsReported() {
+        var file = "vzdump: b\n\tschedule daily\n\tall 1\n\texclude-path /a\n\texclude-path /b\u00a0\n";
+        assertThat(BackupJobs.parse(file.getBytes(UTF_8)).problems())
+                .singleElement()
+                .asString()
+                .contains("line 5", "U+00A0", "remove it");
+    }
 }

@@ -39,6 +39,7 @@ record StatusConfig(List<MetricServer> servers, List<FormatProblem> problems) {
                 keys.report(section.line(), "is ignored: the type must be graphite or influxdb");
                 continue;
             }
+            keys.reportInvisible(section.line(), "name", section.name());
             var server = server(section, keys);
             boolean disabled = keys.flag("disable", false);
             keys.reportUnread();
@@ -93,7 +94,18 @@ record StatusConfig(List<MetricServer> servers, List<FormatProblem> problems) {
                 invalid(key, rule);
                 return fallback;
             }
-            return value == null ? fallback : value;
+            if (value == null) {
+                return fallback;
+            }
+            reportInvisible(section.lineOf(key), "'" + key + "'", value);
+            return value;
+        }
+
+        void reportInvisible(int line, String subject, String text) {
+            var hint = InvisibleCharacters.hint(text);
+            if (!hint.isEmpty()) {
+                report(line, "has a " + subject + " that differs from what an editor shows" + hint);
+            }
         }
 
         int number(String key, int fallback, int minimum, int maximum) {
@@ -107,7 +119,7 @@ record StatusConfig(List<MetricServer> servers, List<FormatProblem> problems) {
         }
 
         boolean flag(String key, boolean fallback) {
-            var value = Values.bool(text(key, Boolean.toString(fallback), ".*", "0 or 1"));
+            var value = Values.bool(text(key, Boolean.toString(fallback), "\\p{Print}*", "0 or 1"));
             if (value.isEmpty()) {
                 invalid(key, "0 or 1");
             }

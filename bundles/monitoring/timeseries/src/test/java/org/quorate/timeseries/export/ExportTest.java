@@ -185,4 +185,12 @@ class ExportTest {
             http.stop(0);
         }
     }
+
+    @Test
+    void anInvisibleCharacterInANameIsReported() {
+        assertThat(parse("influxdb: a\u00a0\n server h\n bucket b\u00a0\n").problems())
+                .allSatisfy(problem -> assertThat(problem.message()).contains("remove the invisible character U+00A0"))
+                .extracting(problem -> problem.line())
+                .containsExactly(1, 3);
+    }
 }
