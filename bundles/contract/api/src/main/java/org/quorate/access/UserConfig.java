@@ -53,6 +53,10 @@ public final class UserConfig {
     private static final String BYTE_ORDER_MARK = "\u00EF\u00BB\u00BF";
     private static final Pattern LINE = Pattern.compile("(?!\\z)([^\\r\\n]*)(\\r\\n|\\r|\\n|\\z)");
 
+    private static final Pattern SEPARATORS = Pattern.compile("[,;\\s]+");
+    private static final Pattern POOL_NAME = Pattern.compile(Pool.NAME);
+    private static final Pattern POOL_GUEST = Pattern.compile(Pool.GUEST);
+
     /** The bytes of the byte order mark, if the file has one. */
     private final String prefix;
 
@@ -72,6 +76,7 @@ public final class UserConfig {
         POOL("comment", "vms", "storages");
 
         private final List<String> fields;
+        private final String word = name().toLowerCase(Locale.ROOT);
 
         Kind(String... fields) {
             this.fields = List.of(fields);
@@ -80,10 +85,6 @@ public final class UserConfig {
         /** Returns the names of the fields that follow the ID, in file order. */
         public List<String> fields() {
             return fields;
-        }
-
-        private String word() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -178,13 +179,14 @@ public final class UserConfig {
     public SortedMap<String, Pool> pools() {
         var definitions = new LinkedHashMap<String, UserConfigLine>();
         lines.stream()
-                .filter(line -> isOf(line, Kind.POOL) && line.field(1).matches(Pool.NAME))
+                .filter(line -> isOf(line, Kind.POOL)
+                        && POOL_NAME.matcher(line.field(1)).matches())
                 .forEach(line -> definitions.put(line.field(1), line));
         var pools = new TreeMap<String, Pool>();
         var assigned = new HashSet<Long>();
         definitions.forEach((name, line) -> {
             var guests = words(line.value(3)).stream()
-                    .filter(id -> id.matches(Pool.GUEST))
+                    .filter(POOL_GUEST.asMatchPredicate())
                     .map(Long::valueOf)
                     .filter(id -> !assigned.contains(id))
                     .collect(Collectors.toSet());
@@ -221,7 +223,7 @@ public final class UserConfig {
 
     /** Splits a list field into its items. */
     public static Set<String> words(String field) {
-        var words = new TreeSet<>(Arrays.asList(field.split("[,;\\s]+")));
+        var words = new TreeSet<>(Arrays.asList(SEPARATORS.split(field)));
         words.remove("");
         return words;
     }
@@ -232,7 +234,7 @@ public final class UserConfig {
     public UserConfig with(Kind kind, String id, Map<String, String> values) {
         var next = new ArrayList<>(lines);
         var previous = lines.stream().filter(line -> isOf(line, kind, id)).toList();
-        var line = previous.isEmpty() ? UserConfigLine.ofText(kind.word() + ":" + id) : previous.getLast();
+        var line = previous.isEmpty() ? UserConfigLine.ofText(kind.word + ":" + id) : previous.getLast();
         int position = previous.isEmpty() ? lines.size() : lines.indexOf(previous.getFirst());
         next.removeAll(previous);
         next.add(position, line.withValues(List.copyOf(complete(kind, values).values())));
@@ -240,7 +242,7 @@ public final class UserConfig {
     }
 
     private static boolean isOf(UserConfigLine line, Kind kind) {
-        return line.fields().size() > 1 && line.field(0).equals(kind.word());
+        return line.fields().size() > 1 && line.field(0).equals(kind.word);
     }
 
     private static boolean isOf(UserConfigLine line, Kind kind, String id) {

@@ -23,7 +23,7 @@ import org.quorate.support.TrustedCertificates;
 /** Calls the REST API of node 1 with the tokens of a {@link GuestSite}, over one connection. */
 final class RestClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final Duration TASK_POLL = Duration.ofMillis(5);
+    private static final Duration TASK_POLL = Duration.ofMillis(10);
     private static final Pattern UPID = Pattern.compile("\\{\"data\":\"(UPID:[^\"]+)\"}\\s*");
 
     private final HttpClient http;

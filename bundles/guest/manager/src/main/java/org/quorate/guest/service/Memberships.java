@@ -58,7 +58,11 @@ record Memberships(GuestFiles files, Supplier<Optional<Accounts>> accounts, Supp
         var next = users;
         var id = Long.toString(guest.id());
         for (var pool : users.entries(UserConfig.Kind.POOL).entrySet()) {
-            var members = UserConfig.words(pool.getValue().getOrDefault("vms", ""));
+            var listed = pool.getValue().getOrDefault("vms", "");
+            if (!listed.contains(id) && !pool.getKey().equals(name)) {
+                continue;
+            }
+            var members = UserConfig.words(listed);
             if (!name.isEmpty() && pool.getKey().equals(name) ? members.add(id) : members.remove(id)) {
                 var fields = new HashMap<>(pool.getValue());
                 fields.put("vms", String.join(",", members));

@@ -333,8 +333,11 @@ final class Plan {
     }
 
     private GuestConfig configuration() throws GuestException {
-        var path = request.type().path(services.self(), request.guest());
-        return GuestConfig.parse(path, request.type(), services.read(path));
+        return services.view()
+                .guests()
+                .find(request.type(), services.self(), request.guest())
+                .orElseThrow(() -> refusal(Kind.CONFLICT, "its configuration has left node " + services.self()))
+                .config();
     }
 
     private GuestException refusal(GuestDisk disk, String problem) {

@@ -62,6 +62,11 @@ final class HaFiles implements HaStore {
         this.tree = tree;
     }
 
+    /** Returns the version of the cluster file system. {@link ClusterTree#status} would also compute a digest of all entries. */
+    static long version(ClusterTree tree) {
+        return tree.entry(0).map(TreeEntry::version).orElse(0L);
+    }
+
     /** Returns the content of a file; empty if it does not exist. */
     byte[] read(String path) {
         try {

@@ -69,7 +69,7 @@ record NodeHost(
 
     @Override
     public long version() {
-        return tree.status().version();
+        return HaFiles.version(tree);
     }
 
     @Override

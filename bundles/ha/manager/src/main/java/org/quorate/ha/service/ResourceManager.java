@@ -221,7 +221,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         this.runtimes = new Runtimes(
                 new GuardedRuntime.Timing(timeout, Duration.ofSeconds(config.monitor_seconds())),
                 memory,
-                () -> tree.status().version());
+                () -> HaFiles.version(tree));
         this.options = new OptionCheck(
                 runtimes, () -> !config.watchdog().isBlank(), problem -> LOG.log(Level.ERROR, "ha: {0}", problem));
         this.handover = new Handover(memory);

@@ -24,15 +24,33 @@ import org.quorate.pve.formats.StorageConfig;
 /**
  * Derives a node's bulk traffic from the cluster's files, and applies the rules of {@link RingTraffic}.
  *
- * @param files returns the content of a file; no bytes if it does not exist
+ * @param files returns the cluster's files, which are needed only on a network with other nodes
  * @param hasEntries tests whether a directory exists and is not empty
  * @param resolver returns the addresses of a storage server
  */
 record SharedNetwork(
-        Function<String, byte[]> files,
+        Supplier<Files> files,
         Predicate<String> hasEntries,
         Supplier<List<InterfaceAddress>> interfaces,
         Function<String, List<InetAddress>> resolver) {
+    record Files(StorageConfig storages, DatacenterConfig options, ReplicationConfig replication) {}
+
+    /** Takes a function that returns the content of a file, or no bytes if it does not exist. */
+    SharedNetwork(
+            Function<String, byte[]> content,
+            Predicate<String> hasEntries,
+            Supplier<List<InterfaceAddress>> interfaces,
+            Function<String, List<InetAddress>> resolver) {
+        this(
+                () -> new Files(
+                        StorageConfig.parse(content.apply(StorageConfig.FILE)),
+                        DatacenterConfig.parse(content.apply(DatacenterConfig.FILE)),
+                        ReplicationConfig.parse(content.apply(ReplicationConfig.FILE))),
+                hasEntries,
+                interfaces,
+                resolver);
+    }
+
     List<Finding> findings(ClusterMembers members, TotemOptions totem, InetAddress management) {
         var self = members.local();
         var active = new TreeMap<Integer, Subnet>();
@@ -50,7 +68,7 @@ record SharedNetwork(
                 .map(InetSocketAddress::getAddress)
                 .toList();
         var traffic = new RingTraffic(active, local, management);
-        var storages = StorageConfig.parse(files.apply(StorageConfig.FILE)).storages().stream()
+        var storages = files.get().storages().storages().stream()
                 .filter(storage ->
                         storage.isOn(self.name()) && !storage.section().isSet("disable"))
                 .toList();
@@ -68,7 +86,7 @@ record SharedNetwork(
     }
 
     private List<Finding> transfers(RingTraffic traffic, String node) {
-        var options = DatacenterConfig.parse(files.apply(DatacenterConfig.FILE));
+        var options = files.get().options();
         var migration = options.migrationNetwork().flatMap(Subnet::parse);
         var replication = options.replicationNetwork().flatMap(Subnet::parse);
         var kinds = new ArrayList<String>();
@@ -77,8 +95,7 @@ record SharedNetwork(
                 || hasEntries.test("nodes/" + node + "/lxc")) {
             kinds.add("migration");
             if (replication.isEmpty()
-                    && ReplicationConfig.parse(files.apply(ReplicationConfig.FILE)).jobs().stream()
-                            .anyMatch(ReplicationConfig.Job::isEnabled)) {
+                    && files.get().replication().jobs().stream().anyMatch(ReplicationConfig.Job::isEnabled)) {
                 kinds.add("replication");
             }
         }

@@ -13,6 +13,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.health.Finding;
 import org.quorate.inventory.NodeDirectory;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.spi.health.HealthCheck;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
@@ -48,7 +49,7 @@ public final class SharedNetworkCheck implements HealthCheck {
             requested.clear();
         }
         var members = configuration.members();
-        var network = new SharedNetwork(this::read, this::hasEntries, interfaces::addresses, this::resolve);
+        var network = new SharedNetwork(this::files, this::hasEntries, interfaces::addresses, this::resolve);
         return nodes.find(members.local().name())
                 .flatMap(node -> Subnet.literal(node.address()))
                 .map(management ->
@@ -64,12 +65,9 @@ public final class SharedNetworkCheck implements HealthCheck {
         }
     }
 
-    private byte[] read(String file) {
-        try {
-            return tree.content(file);
-        } catch (TreeException _) {
-            return new byte[0];
-        }
+    private SharedNetwork.Files files() {
+        var view = ClusterView.of(tree);
+        return new SharedNetwork.Files(view.storages(), view.datacenter(), view.replication());
     }
 
     /** Returns the last known addresses of a server. A name is looked up in the background, because that may block. */

@@ -121,13 +121,13 @@ public final class FileDriver implements StorageDriver {
         }
     }
 
-    /** Returns the files that valid names lead to, by name, without accessing the storage. */
+    /** Returns the files that names may lead to, by name, without accessing the storage. */
     public Map<String, Path> paths(StorageSettings storage, Collection<String> names) throws StorageException {
         var directory = StorageDirectory.of(storage, paths);
         var files = new HashMap<String, Path>();
         for (var name : names) {
             try {
-                files.put(name, directory.path(name));
+                files.put(name, directory.locate(name));
             } catch (StorageException _) {
                 // it names no file
             }

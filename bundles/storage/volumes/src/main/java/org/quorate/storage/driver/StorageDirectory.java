@@ -100,6 +100,18 @@ record StorageDirectory(StorageSettings storage, Path base, Optional<Path> mount
                 && new VolumeId(storage.id(), name).format().isPresent();
     }
 
+    /** Does the same as {@link #path}, but takes any name of the form {@code ID/FILE} unchecked. For comparing thousands of files. */
+    Path locate(String name) throws StorageException {
+        if (name.isEmpty() || !Character.isDigit(name.charAt(0)) || name.indexOf('/') != name.lastIndexOf('/')) {
+            return path(name);
+        }
+        try {
+            return images.resolve(name);
+        } catch (InvalidPathException e) {
+            throw unrepresentable(name, e);
+        }
+    }
+
     /** Returns the file of a volume. */
     Path path(String name) throws StorageException {
         if (!isValid(name)) {
