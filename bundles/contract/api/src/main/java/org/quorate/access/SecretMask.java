@@ -30,9 +30,10 @@ public final class SecretMask {
                     // A password with a slash or a space is invalid in a URL, but is still a password.
                     "://" + NO_HOST + "([^\\s/:\"]{0,255}+:[^\\s\"]{0,1024}|[^\\s/\"]{1,1024})@",
                     "\\A[a-z+]{1,16}://" + NO_HOST + "([^\\s/:]{0,255}+:.{0,1024})@",
-                    // The totem protocol has a token too, whose values are numbers.
+                    // The totem protocol has a token too, whose values are numbers. Remedies use PASSWORD as a
+                    // placeholder.
                     "(?i)(?:passw(?:or)?d|passphrase|(?<![a-z])pass|secret|ticket|token|(?:api|access|private)[_-]?key)="
-                            + "(?!(?<=token=)\\d{1,6}(?![\\w-])|\\*\\*\\*(?:[\\s)',;:]|$))"
+                            + "(?!(?<=token=)\\d{1,6}(?![\\w-])|(?:\\*\\*\\*|(?-i:PASSWORD))(?:[\\s)',;:]|$))"
                             + "(\"[^\"\\n]*+\"|'[^'\\n]*+'|[^\\s\"]++)",
                     "(?i)(?:authorization: (?:basic|bearer|QuorateJoinToken) |(?:PVE|Quorate)AuthCookie=)([^\\s\"]++)",
                     "(?s)-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----(.*?)(?:-----END|\\z)")

@@ -42,6 +42,7 @@ class SecretMaskTest {
                 "totem token=3000 consensus=3600",
                 "tokenid=ci bypass=1 passed=7",
                 "200 (password=***)",
+                "write password=PASSWORD to the file",
                 "give --password without a value"
             })
     void otherTextIsUnchanged(String text) {

@@ -89,14 +89,12 @@ record Rights(Accounts accounts, Caller caller) {
         accounts.findTakeover(caller, usersAndTokens).ifPresent(Rights::refuse);
     }
 
-    /** Requires the right to give or revoke the grant of a token, which is stored outside {@code user.cfg}. */
+    /** Requires the right to change a token and its grant, which is stored outside {@code user.cfg}. */
     void requireGrant(String token, Optional<Boolean> wanted) {
         if (wanted.orElse(false) && (isToken() || !caller.isRootEquivalent())) {
             refuse("root-access is given only by a logged-in user with " + GRANT + " on /, never by a token");
         }
-        if (wanted.isPresent()) {
-            requireControl(List.of(token));
-        }
+        requireControl(List.of(token));
     }
 
     void requireSelfOrManage(UserConfig file, String user) {

@@ -27,6 +27,11 @@ record UserFields(
     /** Stands for any value of {@code keys} in responses. */
     static final String ENROLLED = "x";
 
+    /** Returns whether the request decides how the user logs in, even if it repeats the current values. */
+    boolean setsLogin() {
+        return enable.isPresent() || expire.isPresent();
+    }
+
     /** Returns the previous fields with the given values applied. */
     Map<String, String> over(Map<String, String> before) {
         var fields = new LinkedHashMap<>(before);

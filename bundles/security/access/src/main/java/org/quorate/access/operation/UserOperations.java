@@ -175,6 +175,9 @@ public final class UserOperations implements OperationProvider {
         var rights = new Rights(accounts, caller);
         rights.change(present -> {
             rights.requireManage(present, user.id());
+            if (fields.setsLogin()) {
+                rights.requireControl(List.of(user.id()));
+            }
             rights.requireGroups(groups.map(NameList::names).orElse(Set.of()));
             var before = Edits.existing(present, Kind.USER, user.id());
             var after = fields.over(before);

@@ -84,4 +84,11 @@ class RootAccessRoutesTest {
         routes.call(users.ofToken("ann@pve!plain=s"), request);
         assertThat(tree.text("user.cfg")).isNotEqualTo(before);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PUT users/boss@pve enable=1", "PUT users/joe@pve/token/granted expire=0"})
+    void aRefusalDoesNotDependOnTheCurrentValue(String request) {
+        assertThatThrownBy(() -> routes.call(users.ofToken("ann@pve!plain=s"), request))
+                .hasMessageContaining("needs the grant root-access");
+    }
 }
