@@ -58,6 +58,13 @@ final class ObservedFiles {
 
     private final Map<String, AtomicInteger> counts = new LinkedHashMap<>();
 
+    /** Raised after any of the counts. */
+    private final AtomicInteger changes = new AtomicInteger();
+
+    private volatile Text text = new Text(-1, "");
+
+    private record Text(int changes, String members) {}
+
     /** All counted once: the tree was loaded. */
     ObservedFiles() {
         PATHS.forEach(path -> counts.put(path, new AtomicInteger(1)));
@@ -78,16 +85,28 @@ final class ObservedFiles {
 
     void all() {
         counts.values().forEach(AtomicInteger::incrementAndGet);
+        changes.incrementAndGet();
     }
 
-    Map<String, AtomicInteger> counts() {
-        return counts;
+    /** Returns the counts as members of a JSON object, each after a comma. Clients ask for them before each read of a file. */
+    String json() {
+        int current = changes.get();
+        var known = text;
+        if (known.changes() != current) {
+            var members = new StringBuilder();
+            counts.forEach((path, count) ->
+                    members.append(",\n\"").append(path).append("\": ").append(count.get()));
+            known = new Text(current, members.toString());
+            text = known;
+        }
+        return known.members();
     }
 
     private void count(String path) {
         var count = counts.get(path);
         if (count != null) {
             count.incrementAndGet();
+            changes.incrementAndGet();
         }
     }
 }

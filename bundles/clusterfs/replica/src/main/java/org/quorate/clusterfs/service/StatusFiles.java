@@ -84,9 +84,7 @@ final class StatusFiles {
         var text = new StringBuilder(2048).append("{\n\"starttime\": ").append(startSeconds);
         text.append(",\n\"clinfo\": ").append(membersVersion());
         text.append(",\n\"vmlist\": ").append(guests.get().version());
-        observed.counts()
-                .forEach((path, count) ->
-                        text.append(",\n\"").append(path).append("\": ").append(count.get()));
+        text.append(observed.json());
         return text.append(",\n\"kvstore\": {\n")
                 .append(values())
                 .append("}\n}\n")

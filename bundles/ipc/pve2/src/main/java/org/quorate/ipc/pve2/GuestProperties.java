@@ -46,11 +46,13 @@ final class GuestProperties {
 
     private static String values(GuestEntry guest, Set<String> properties) {
         var values = new StringJoiner(",");
-        guest.lines().properties().forEach((key, value) -> {
-            if (properties.contains(key)) {
+        var lines = guest.lines().properties();
+        for (var key : properties) {
+            var value = lines.get(key);
+            if (value != null) {
                 values.add(StatusJson.quoted(key) + ":" + StatusJson.quoted(value));
             }
-        });
+        }
         return values.toString();
     }
 }

@@ -4,16 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.ipc.IpcClient;
 import org.quorate.ipc.IpcSession;
 import org.quorate.ipc.Messages;
 import org.quorate.node.NodeIdentity;
 import org.quorate.pve.view.ClusterView;
+import org.quorate.pve.view.GuestIndex;
 import org.quorate.status.ClusterLog;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.json.StatusJson;
@@ -48,6 +51,12 @@ final class Pve2Session implements IpcSession {
     private final IpcClient client;
     private final Services services;
     private final boolean readOnly;
+
+    // Proxmox VE's daemons repeat the same query of all guests.
+    private @Nullable Query lastQuery;
+    private byte[] lastReply = NOTHING;
+
+    private record Query(GuestIndex guests, long guest, Set<String> names) {}
 
     Pve2Session(IpcClient client, Services services, boolean readOnly) {
         this.client = client;
@@ -167,15 +176,19 @@ final class Pve2Session implements IpcSession {
 
     private byte[] properties(long guest, int count, Body body) throws Refusal {
         Refusal.require(count > 0);
-        var names = new HashSet<String>();
+        var names = new LinkedHashSet<String>();
         for (int i = 0; i < count; i++) {
             var name = body.text();
             Refusal.require(!name.isEmpty() && name.charAt(0) >= 'a' && name.charAt(0) <= 'z');
             names.add(name);
         }
         body.end();
-        return GuestProperties.read(ClusterView.of(services.tree()).guests(), guest, names)
-                .getBytes(UTF_8);
+        var query = new Query(ClusterView.of(services.tree()).guests(), guest, names);
+        if (!query.equals(lastQuery)) {
+            lastReply = GuestProperties.read(query.guests(), guest, names).getBytes(UTF_8);
+            lastQuery = query;
+        }
+        return lastReply;
     }
 
     /** Compares in constant time, because a client that cannot read the file may ask. */

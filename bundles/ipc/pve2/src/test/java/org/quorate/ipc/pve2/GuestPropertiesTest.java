@@ -3,7 +3,8 @@ package org.quorate.ipc.pve2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.plugin.kit.MemoryTree;
 import org.quorate.pve.view.ClusterView;
@@ -12,7 +13,7 @@ class GuestPropertiesTest {
     private final MemoryTree tree = new MemoryTree();
 
     private String read(long guest) throws Refusal {
-        return GuestProperties.read(ClusterView.of(tree).guests(), guest, Set.of("lock", "tags"));
+        return GuestProperties.read(ClusterView.of(tree).guests(), guest, new LinkedHashSet<>(List.of("tags", "lock")));
     }
 
     @Test

@@ -1,31 +1,20 @@
 package org.quorate.access.users;
 
-import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.access.UserConfig;
-import org.quorate.access.files.TreeFiles;
+import org.quorate.pve.view.ClusterView;
 import org.quorate.tree.ClusterTree;
 
-/** Parses and indexes {@code user.cfg} once per version, for all components of this bundle. Thread safe. */
+/** Indexes {@code user.cfg} once per version, for all components of this bundle. Thread safe. */
 @Component(service = CurrentAccounts.class)
 public final class CurrentAccounts {
-    private static final class Version {
-        private final byte[] content;
-        private final Permissions accounts;
-
-        Version(byte[] content, Permissions accounts) {
-            this.content = content;
-            this.accounts = accounts;
-        }
-    }
-
-    private final TreeFiles files;
+    private final ClusterTree tree;
     private final Function<UserConfig, Permissions> indexer;
-    private volatile @Nullable Version last;
+    private volatile @Nullable Permissions last;
 
     /** Creates the component. */
     @Activate
@@ -34,19 +23,24 @@ public final class CurrentAccounts {
     }
 
     CurrentAccounts(ClusterTree tree, Function<UserConfig, Permissions> indexer) {
-        this.files = new TreeFiles(tree);
+        this.tree = tree;
         this.indexer = indexer;
     }
 
     /** Returns the accounts, with every change that this node has applied. */
     Permissions get() {
-        var content = files.content(AccountFiles.USERS).orElse(new byte[0]);
-        var version = last;
-        if (version == null || !Arrays.equals(version.content, content)) {
-            version = new Version(content, indexer.apply(UserConfig.parse(content)));
-            last = version;
+        var config = ClusterView.of(tree).users();
+        var known = last;
+        return known != null && known.config().equals(config) ? known : index(config);
+    }
+
+    private synchronized Permissions index(UserConfig config) {
+        var known = last;
+        if (known == null || !known.config().equals(config)) {
+            known = indexer.apply(config);
+            last = known;
         }
-        return version.accounts;
+        return known;
     }
 
     /** Returns the index of any configuration, such as the result of a proposed change. */

@@ -52,6 +52,7 @@ import org.quorate.storage.StorageException;
 import org.quorate.storage.Volume;
 import org.quorate.storage.Volumes;
 import org.quorate.tree.TreeException;
+import org.quorate.tree.TreeSnapshot;
 
 /** Nodes in one process, with real files and sockets, one shared cluster file system, and VM 100. */
 final class TestCluster {
@@ -77,6 +78,16 @@ final class TestCluster {
         @Override
         public byte[] content(String path) throws TreeException {
             return isGuest(path) ? configuration().getBytes(UTF_8) : super.content(path);
+        }
+
+        @Override
+        public TreeSnapshot snapshot() {
+            var copy = new MemoryTree();
+            copy.texts().putAll(texts());
+            if (copy.texts().keySet().stream().noneMatch(path -> path.endsWith("/100.conf"))) {
+                copy.texts().put(GuestType.QEMU.path(owner, 100), configuration());
+            }
+            return copy.snapshot();
         }
     };
 
