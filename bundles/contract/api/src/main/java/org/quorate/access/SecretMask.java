@@ -32,7 +32,7 @@ public final class SecretMask {
                     "\\A[a-z+]{1,16}://" + NO_HOST + "([^\\s/:]{0,255}+:.{0,1024})@",
                     // The totem protocol has a token too, whose values are numbers. Remedies use PASSWORD as a
                     // placeholder.
-                    "(?i)(?:passw(?:or)?d|passphrase|(?<![a-z])pass|secret|ticket|token|(?:api|access|private)[_-]?key)="
+                    "(?i)(?:passw(?:or)?d|passphrase|(?<![a-z])pass|secret|ticket|token|(?<=[?&-])sig(?:nature)?|(?:api|access|private)[_-]?key)="
                             + "(?!(?<=token=)\\d{1,6}(?![\\w-])|(?:\\*\\*\\*|(?-i:PASSWORD))(?:[\\s)',;:]|$))"
                             + "(\"[^\"\\n]*+\"|'[^'\\n]*+'|[^\\s\"]++)",
                     "(?i)(?:authorization: (?:basic|bearer|QuorateJoinToken) |(?:PVE|Quorate)AuthCookie=)([^\\s\"]++)",

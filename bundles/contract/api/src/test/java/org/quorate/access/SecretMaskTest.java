@@ -21,7 +21,8 @@ class SecretMaskTest {
             mount -o vers=3,password=a,b //host/share    | mount -o vers=3,password=*** //host/share
             drbdsetup --shared-secret='a b' --x          | drbdsetup --shared-secret=*** --x
             PVEAPIToken=ann@pve!ci=0123-abcd was refused | PVEAPIToken=*** was refused
-            token=123456-abc                             | token=***
+            https://example.org/index.xml?sig=abc x     | https://example.org/index.xml?sig=*** x
+            token=123456-abc                              | token=***
             password=***abc                              | password=***
             Authorization: Bearer abc.def was sent       | Authorization: Bearer *** was sent
             -----BEGIN PRIVATE KEY-----abc-----END x     | -----BEGIN PRIVATE KEY-----***-----END x

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
@@ -160,7 +161,9 @@ final class BenchRun {
                         key,
                         Optional.empty(),
                         children),
-                new Pve2Load(program.getParent().resolveSibling(BenchCommand.SHIPPED_SCRIPTS), children),
+                new Pve2Load(
+                        Objects.requireNonNull(program.getParent()).resolveSibling(BenchCommand.SHIPPED_SCRIPTS),
+                        children),
                 measurements,
                 progress);
         runner.runSystem("guests", part, part.steps());

@@ -11,8 +11,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Runs resources that have a location of their own, such as virtual machines. HA starts such a resource only at its location, moves it
  * through this interface, and leaves it running when it is removed from HA. Register the service as a {@link ResourceRuntime}.
  *
- * <p>The location must be stored in the cluster file system and change in one step. HA caches the results of {@link #locations} and
- * {@link #recoveryObstacle} until a file changes. Both must return within five seconds. All other calls must end soon when interrupted.
+ * <p>The location must be stored in the cluster file system and change in one step. HA caches the results of {@link #locations},
+ * {@link #recoveryObstacle} and {@link #recoveryOrder} until a file changes. They must return within five seconds. All other calls must end soon when interrupted.
  */
 @ConsumerType
 public interface MovableRuntime extends ResourceRuntime {

@@ -5,7 +5,7 @@
  * resource and is unaware of the cluster. The caller guarantees that the resource is not running on another node.
  */
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 @NullMarked
 package org.quorate.spi.ha;
 

@@ -63,11 +63,20 @@ final class BootRecord {
     }
 
     /** Excludes a guest from the rest of the cold start, and from the restart after a backup. */
-    synchronized void settle(long id) {
-        if (!isSettled(id)) {
-            append(Long.toString(id));
+    void settle(long id) {
+        settle(List.of(id));
+    }
+
+    /** Settles any number of guests with one write. */
+    synchronized void settle(List<Long> ids) {
+        boolean changed = false;
+        for (long id : ids) {
+            if (!isSettled(id)) {
+                changed |= lines.add(Long.toString(id));
+            }
+            changed |= removeRestart(id);
         }
-        if (removeRestart(id)) {
+        if (changed) {
             trySave();
         }
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.quorate.access.Caller;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
@@ -143,12 +145,30 @@ record BulkRequests(GuestHost host, Memberships memberships, GuestTasks tasks, B
         var files = host.files().readAll(host.files().node()).stream()
                 .filter(file -> selected.test(file.guest().id()))
                 .toList();
-        files.forEach(file -> boot.settle(file.guest().id()));
-        var running = Overlapping.map(files, file -> mayRun(file.guest()));
+        boot.settle(files.stream().map(file -> file.guest().id()).toList());
+        // The reservations are read first, because a start that ends in between must be found by its process.
+        var candidates = files.stream()
+                .map(GuestFile::guest)
+                .filter(host.reservations()::isHeld)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (var type :
+                files.stream().map(file -> file.guest().type()).distinct().toList()) {
+            try {
+                host.runtime(type).running().forEach(id -> candidates.add(new GuestId(type, id)));
+            } catch (GuestException _) {
+                files.stream()
+                        .map(GuestFile::guest)
+                        .filter(guest -> guest.type() == type)
+                        .forEach(candidates::add);
+            }
+        }
+        var queried =
+                files.stream().filter(file -> candidates.contains(file.guest())).toList();
+        var running = Overlapping.map(queried, file -> mayRun(file.guest()));
         var guests = new ArrayList<GuestFile>();
-        for (int i = 0; i < files.size(); i++) {
-            if (running.get(i) && !isLeftToHa(files.get(i).guest(), log)) {
-                guests.add(files.get(i));
+        for (int i = 0; i < queried.size(); i++) {
+            if (running.get(i) && !isLeftToHa(queried.get(i).guest(), log)) {
+                guests.add(queried.get(i));
             }
         }
         return guests;

@@ -361,5 +361,9 @@ class QemuRuntimeTest {
         assertThatThrownBy(() -> runtime.start(guest, log::add))
                 .hasMessageContainingAll("-object ***", "unknown")
                 .hasMessageNotContaining("hunter2");
+        var split = counter("args: -fw_cfg name=opt/x,string=abc,hunter3");
+        assertThatThrownBy(() -> runtime.start(split, log::add))
+                .hasMessageContaining("Invalid parameter")
+                .hasMessageNotContaining("hunter3");
     }
 }

@@ -97,7 +97,7 @@ public final class Controller {
         this.rule = new StartRule(self.node(), ports, fences, settings);
         this.startup = new StartupFencing(self, ports, fences, rule);
         this.master = new Master(self.node(), ports, wanted, fences, ownership, heartbeats, settings);
-        var services = new LocalServices(self, ports, settings.monitor());
+        var services = new LocalServices(self, ports, settings.monitor(), heartbeats::progress);
         this.local = services;
         this.selfFence = ports.watchdog().map(device -> new SelfFence(device, settings.lease(), ports, services));
         this.view = new StatusView(self.node(), ports, wanted, master, fences, ownership, heartbeats);
@@ -329,7 +329,7 @@ public final class Controller {
             for (var claim : service.getValue()) {
                 if (claim.node().equals(self.node()) && !claim.isOf(self)) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
-                    host.sendHeartbeat();
+                    heartbeats.progress();
                     any = true;
                 }
             }

@@ -47,6 +47,14 @@ final class Heartbeats {
         }
     }
 
+    /** Sends a heartbeat within a poll, whose writes can together take longer than the timeout. This node's own verdict follows the others'. */
+    void progress() {
+        host.sendHeartbeat();
+        synchronized (this) {
+            samples.computeIfPresent(self, (_, _) -> new Sample(0, host.nanos(), false));
+        }
+    }
+
     private boolean areExpectedFrom(String node) {
         return store.node(node)
                 .filter(status -> status.active() && status.heartbeats())

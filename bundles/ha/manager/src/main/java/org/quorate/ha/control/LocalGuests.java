@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.ha.RequestedState;
 import org.quorate.ha.ServiceState;
 import org.quorate.ha.config.ResourceConfig;
 import org.quorate.ha.control.StartChecks.Purpose;
@@ -34,12 +35,17 @@ final class LocalGuests {
     /** A guest that is ignored for this long leaves the watchdog's care, as with Proxmox VE. */
     private static final long IGNORED_NANOS = Duration.ofMinutes(10).toNanos();
 
+    /** Each claim is a write. Without a limit, a guest that is to run would wait for the claims of hundreds that are not. */
+    private static final int IDLE_CLAIMS_PER_PASS = 16;
+
     private final Place self;
     private final Ports ports;
     private final LocalServices local;
     private final StartChecks checks;
     private final Map<String, Phase> phases = new TreeMap<>();
     private final Map<String, Site.Outcome> outcomes = new ConcurrentHashMap<>();
+
+    private int idleClaims;
 
     /** What the plan and the location were, and since when. */
     private record Phase(String node, boolean suspended, long order, long sinceNanos) {}
@@ -51,8 +57,9 @@ final class LocalGuests {
         this.checks = new StartChecks(ports);
     }
 
-    /** Forgets the services that no longer exist. */
-    void retain(Set<String> services) {
+    /** Begins a pass over these services, and forgets all others. */
+    void beginPass(Set<String> services) {
+        idleClaims = 0;
         phases.keySet().retainAll(services);
         outcomes.keySet().retainAll(services);
         checks.retain(services);
@@ -132,7 +139,9 @@ final class LocalGuests {
             case NONE -> call(id, Duty.NONE, assignment, resource);
             case PROBE -> call(id, Duty.PROBE, assignment, resource);
             case CLAIM -> {
-                if (gate.hold().isEmpty() || state.mayRun()) {
+                // The claims that are written trigger the next pass.
+                boolean urgent = resource.requested() == RequestedState.STARTED || state.mayRun();
+                if ((gate.hold().isEmpty() || state.mayRun()) && (urgent || idleClaims++ < IDLE_CLAIMS_PER_PASS)) {
                     ports.store().claim(id, self, resource.options());
                 }
             }

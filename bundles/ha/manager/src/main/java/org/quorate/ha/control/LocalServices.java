@@ -44,6 +44,7 @@ final class LocalServices {
     private final Ports.Host host;
     private final long intervalNanos;
     private final LocalGuests guests;
+    private final Runnable progress;
 
     /** Guarded by this. */
     private final Map<String, Known> services = new TreeMap<>();
@@ -104,8 +105,9 @@ final class LocalServices {
         }
     }
 
-    /** Probes running services at the given interval. */
-    LocalServices(Place self, Ports ports, Duration interval) {
+    /** Probes running services at the given interval. {@code progress} runs after the duty for each service. */
+    LocalServices(Place self, Ports ports, Duration interval, Runnable progress) {
+        this.progress = progress;
         this.self = self;
         this.store = ports.store();
         this.agents = ports.agents();
@@ -195,7 +197,7 @@ final class LocalServices {
         synchronized (this) {
             unsettled = false;
         }
-        guests.retain(ids);
+        guests.beginPass(ids);
         probeStoppedGuests();
         for (var id : ids) {
             var assignment = plan.services().get(id);
@@ -208,7 +210,7 @@ final class LocalServices {
             } else if (mayStart) {
                 guests.serve(id, assignment, resources.get(id), sites.guests().get(id), all, gate);
             }
-            host.sendHeartbeat(); // many claims can take longer than the timeout
+            progress.run();
         }
         noteQuiet();
     }

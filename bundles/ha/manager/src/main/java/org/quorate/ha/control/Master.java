@@ -98,9 +98,26 @@ final class Master {
                 fences.forget(name);
             }
         });
-        if (!isMaster(partition, nodes) || releaseOver(nodes, claims, plan)) {
-            return; // a release changes the files, which triggers the next poll
+        if (!isMaster(partition, nodes)) {
+            return;
         }
+        if (releaseOver(nodes, claims, plan)) {
+            // While hundreds of guests are recovered, each poll releases a claim, so planning cannot wait for a poll
+            // that does not.
+            claims = store.claims();
+        }
+        lead(partition, plan, claims, nodes, gate, exclusiveFor, now);
+    }
+
+    private void lead(
+            Partition partition,
+            Plan plan,
+            Map<String, List<Claim>> claims,
+            SortedMap<String, NodeView> nodes,
+            StartGate gate,
+            Duration exclusiveFor,
+            long now)
+            throws TreeException, InterruptedException {
         ownership.record(partition);
         boolean waits = wanted.areRulesPending();
         if (!waits) {
@@ -359,7 +376,7 @@ final class Master {
                         : !node.isOnline() && fences.isVoid(claim) && !isEvidence(service.getKey(), claim, plan);
                 if (over) {
                     store.release(service.getKey(), new Place(claim.node(), claim.boot()));
-                    host.sendHeartbeat();
+                    heartbeats.progress();
                     any = true;
                 }
             }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.containment.PluginCalls;
 import org.quorate.containment.PluginFaultException;
+import org.quorate.containment.PluginFaults;
 import org.quorate.containment.PluginOrigin;
 import org.quorate.ha.ServiceType;
 import org.quorate.ha.manager.Duty;
@@ -27,7 +29,7 @@ import org.quorate.spi.ha.ResourceRuntime;
 import org.quorate.spi.ha.RuntimeMetadata;
 
 /**
- * One registration of a runtime. Every call has a deadline. Thread safe.
+ * One registration of a runtime. Every call that can block has a deadline. Thread safe.
  *
  * <p>An abandoned start can take effect at any time. Until it returns, every other call for that service fails, also after an update of
  * the runtime or of HA. The service thus never counts as stopped, and this node keeps its claim.
@@ -83,6 +85,20 @@ final class GuardedRuntime {
         return known;
     }
 
+    /** The built-in runtimes of guests answer a query from memory, so it needs no thread. There can be several for each guest in a poll. */
+    private <T> T query(String operation, PluginCalls.Call<T> call) throws PluginFaultException, InterruptedException {
+        if (!origin.builtIn() || !isMovable()) {
+            return PluginCalls.call(origin, operation, QUERY_TIMEOUT, call);
+        }
+        try {
+            return Objects.requireNonNull(call.call());
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception | LinkageError e) {
+            throw PluginFaults.threw(origin, operation, e);
+        }
+    }
+
     private Resource withDefaults(Resource resource) throws PluginFaultException, InterruptedException {
         var options = new HashMap<>(resource.options());
         for (var option : metadata().options()) {
@@ -126,7 +142,7 @@ final class GuardedRuntime {
             return problems;
         }
         var complete = withDefaults(resource);
-        return PluginCalls.call(origin, "ResourceRuntime.validate", QUERY_TIMEOUT, () -> {
+        return query("ResourceRuntime.validate", () -> {
             var messages = runtime.validate(complete);
             return messages == null
                     ? null
@@ -138,8 +154,7 @@ final class GuardedRuntime {
 
     List<OptionProblem> inspect(Resource resource) throws PluginFaultException, InterruptedException {
         var complete = withDefaults(resource);
-        return PluginCalls.call(
-                origin, "ResourceRuntime.inspect", QUERY_TIMEOUT, () -> List.copyOf(runtime.inspect(complete)));
+        return query("ResourceRuntime.inspect", () -> List.copyOf(runtime.inspect(complete)));
     }
 
     /** The times that apply to an operation on a resource. */
@@ -149,10 +164,8 @@ final class GuardedRuntime {
     Timing timing(Resource resource, Operation operation, Timing defaults) throws InterruptedException {
         try {
             var complete = withDefaults(resource);
-            return PluginCalls.call(
-                    origin,
+            return query(
                     "ResourceRuntime.timeout",
-                    QUERY_TIMEOUT,
                     () -> new Timing(
                             bounded(runtime.timeout(complete, operation, defaults.timeout()), defaults.timeout()),
                             bounded(runtime.monitorInterval(complete), defaults.interval())));
@@ -232,11 +245,7 @@ final class GuardedRuntime {
     }
 
     Map<String, String> locations() throws PluginFaultException, InterruptedException {
-        return PluginCalls.call(
-                origin,
-                "MovableRuntime.locations",
-                QUERY_TIMEOUT,
-                () -> Map.copyOf(movable().locations()));
+        return query("MovableRuntime.locations", () -> Map.copyOf(movable().locations()));
     }
 
     Optional<Set<String>> mayRun() throws PluginFaultException, InterruptedException {
@@ -248,19 +257,11 @@ final class GuardedRuntime {
     }
 
     Optional<String> recoveryObstacle(String name, String node) throws PluginFaultException, InterruptedException {
-        return PluginCalls.call(
-                origin,
-                "MovableRuntime.recoveryObstacle",
-                QUERY_TIMEOUT,
-                () -> movable().recoveryObstacle(name, node));
+        return query("MovableRuntime.recoveryObstacle", () -> movable().recoveryObstacle(name, node));
     }
 
     List<String> recoveryOrder(String name) throws PluginFaultException, InterruptedException {
-        return PluginCalls.call(
-                origin,
-                "MovableRuntime.recoveryOrder",
-                QUERY_TIMEOUT,
-                () -> List.copyOf(movable().recoveryOrder(name)));
+        return query("MovableRuntime.recoveryOrder", () -> List.copyOf(movable().recoveryOrder(name)));
     }
 
     Optional<StartObstacle> startObstacle(String name) throws PluginFaultException, InterruptedException {

@@ -32,6 +32,7 @@ final class GuestRuntimes implements Ports.Guests {
         final GuardedRuntime runtime;
         final long version;
         final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
+        final Map<String, List<String>> orders = new ConcurrentHashMap<>();
         private Optional<Map<String, String>> locations = Optional.empty();
         private boolean asked;
 
@@ -164,9 +165,14 @@ final class GuestRuntimes implements Ports.Guests {
 
     @Override
     public List<String> recoveryOrder(String service) {
-        var known = snapshot(service);
+        return snapshot(service)
+                .map(known -> known.orders.computeIfAbsent(service, _ -> order(known.runtime, service)))
+                .orElse(List.of());
+    }
+
+    private static List<String> order(GuardedRuntime runtime, String service) {
         try {
-            return known.isEmpty() ? List.of() : known.get().runtime.recoveryOrder(Runtimes.name(service));
+            return runtime.recoveryOrder(Runtimes.name(service));
         } catch (PluginFaultException _) {
             return List.of(); // it has been reported
         } catch (InterruptedException _) {

@@ -2,8 +2,10 @@ package org.quorate.ha.service;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -36,6 +38,9 @@ final class OptionCheck {
 
     private @Nullable Input previous;
     private @Nullable Input checked;
+
+    /** The services of the last check that had no problem. They are checked again only if they or the runtimes change. */
+    private Set<ResourceConfig> valid = Set.of();
 
     private record Input(String text, long runtimes) {}
 
@@ -106,6 +111,9 @@ final class OptionCheck {
         if (!stable || input.equals(checked)) {
             return;
         }
+        if (checked != null && checked.runtimes() != input.runtimes()) {
+            valid = Set.of();
+        }
         checked = input;
         try {
             var found = check(text);
@@ -124,6 +132,7 @@ final class OptionCheck {
         var found = new TreeMap<String, String>();
         var faults = new HashMap<String, Problem>(); // by type; a runtime that blocks is called only once
         var sections = ResourcesFile.sections(text);
+        var stillValid = new HashSet<ResourceConfig>();
         for (var service : ResourcesFile.parse(text).values()) {
             if (!service.error().isEmpty()) {
                 continue; // its options may be incomplete
@@ -131,10 +140,13 @@ final class OptionCheck {
             List<Problem> invalid;
             try {
                 var fault = faults.get(service.type());
-                invalid = fault == null ? problems(service) : List.of(fault);
+                invalid = valid.contains(service) ? List.of() : fault == null ? problems(service) : List.of(fault);
             } catch (PluginFaultException e) {
                 invalid = List.of(new Problem("", "the options cannot be checked: " + e.getMessage()));
                 faults.put(service.type(), invalid.getFirst());
+            }
+            if (invalid.isEmpty()) {
+                stillValid.add(service);
             }
             var section = sections.get(service.id());
             if (section != null && !invalid.isEmpty()) {
@@ -145,6 +157,7 @@ final class OptionCheck {
                                 .collect(Collectors.joining("; ", ResourcesFile.PATH + ": ", "")));
             }
         }
+        valid = stillValid;
         return found;
     }
 

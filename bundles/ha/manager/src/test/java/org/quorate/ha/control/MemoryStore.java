@@ -34,8 +34,12 @@ final class MemoryStore implements HaStore {
         this.files = files;
     }
 
+    /** Lets a test pass time, or observe the node, during a poll. */
+    Runnable afterWrite = () -> {};
+
     private void change(Runnable change) throws TreeException {
         files.version++;
+        afterWrite.run();
         change.run();
         if (frozen) {
             throw new TreeException(TreeError.EBUSY, "the write was not stored in time");

@@ -26,7 +26,7 @@ class SelfFenceTest {
             fake(Ports.Devices.class),
             Optional.of(device));
     private final SelfFence fence = new SelfFence(
-            device, new Lease(TEN, TEN, TEN), ports, new LocalServices(new Place("n1", "boot"), ports, TEN));
+            device, new Lease(TEN, TEN, TEN), ports, new LocalServices(new Place("n1", "boot"), ports, TEN, () -> {}));
 
     private <T> T fake(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, _) -> {

@@ -2,6 +2,7 @@ package org.quorate.ha.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,38 @@ class StoppedGuestsTest {
         master.services.clear();
         cluster.run(16);
         assertThat(cluster.hosts("test:1")).containsExactly("n1");
+    }
+
+    @Test
+    void aLongPassIsNoStall() {
+        var node = cluster.node(2);
+        var problems = new ArrayList<String>();
+        node.store.afterWrite = () -> {
+            cluster.delay();
+            problems.add(node.controller.status().problem());
+        };
+        for (int id = 200; id < 240; id++) {
+            cluster.locations.put("vm:" + id, "n2");
+            cluster.files.resources += "vm: " + id + "\n\n";
+        }
+        cluster.run(20);
+        assertThat(cluster.hosts("vm:239")).containsExactly("n2");
+        assertThat(problems).hasSizeGreaterThan(40).containsOnly("");
+    }
+
+    @Test
+    void aGuestThatIsToRunDoesNotWaitForTheClaimsOfStoppedOnes() {
+        for (int id = 200; id <= 500; id++) {
+            cluster.locations.put("vm:" + id, "n3");
+            cluster.files.resources += "vm: " + id + "\n\tstate " + (id == 500 ? "started" : "stopped") + "\n\n";
+        }
+        for (int second = 0; second < 30 && cluster.hosts("vm:500").isEmpty(); second++) {
+            cluster.run(1);
+        }
+        assertThat(cluster.hosts("vm:500")).containsExactly("n3");
+        assertThat(cluster.files.claims).hasSizeLessThan(200);
+        cluster.run(30);
+        assertThat(cluster.files.claims).hasSize(3 + 60 + 301);
     }
 
     @ParameterizedTest

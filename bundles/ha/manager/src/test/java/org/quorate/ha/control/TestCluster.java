@@ -80,6 +80,11 @@ final class TestCluster {
         }
     }
 
+    /** Passes a second without a poll. */
+    void delay() {
+        seconds++;
+    }
+
     List<String> hosts(String service) {
         return nodes.stream()
                 .filter(node -> node.services.contains(service))

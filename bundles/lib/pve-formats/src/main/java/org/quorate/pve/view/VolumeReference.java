@@ -15,6 +15,11 @@ import org.quorate.pve.formats.VolumeId;
  */
 public record VolumeReference(String key, String name, String storage, boolean shared) {
     private static final Pattern OPTION = Pattern.compile("^[a-z_]+=");
+
+    /** White space, and the invisible characters that come with pasted text. */
+    private static final Pattern EDGES =
+            Pattern.compile("^[\\s\\p{Z}\\p{C}]++|(?<![\\s\\p{Z}\\p{C}])[\\s\\p{Z}\\p{C}]++$");
+
     private static final Pattern SHARED = Pattern.compile("(?i)shared=(1|on|yes|true)");
 
     /** Returns the references in the value of a setting. */
@@ -22,7 +27,9 @@ public record VolumeReference(String key, String name, String storage, boolean s
         if (value.indexOf(':') < 0 && value.indexOf('/') < 0) {
             return List.of();
         }
-        var parts = Stream.of(value.split(",")).map(String::strip).toList();
+        var parts = Stream.of(value.split(","))
+                .map(part -> EDGES.matcher(part).replaceAll(""))
+                .toList();
         boolean shared = parts.stream().anyMatch(SHARED.asMatchPredicate());
         // A path can contain a comma.
         return Stream.concat(parts.stream(), Stream.of(value).filter(whole -> whole.startsWith("/")))

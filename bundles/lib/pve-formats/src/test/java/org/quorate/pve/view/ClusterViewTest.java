@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -51,7 +52,7 @@ class ClusterViewTest {
 
         var after = parsed();
         assertThat(after).hasSize(5000);
-        assertThat(after.keySet().stream().filter(id -> !after.get(id).equals(before.get(id))))
+        assertThat(after.keySet().stream().filter(id -> !Objects.equals(after.get(id), before.get(id))))
                 .containsExactly(100L);
         assertThat(index.find(100).orElseThrow().config().name()).contains("vm100");
         assertThat(guests().find(100).orElseThrow().config().name()).contains("changed");
@@ -165,12 +166,13 @@ class ClusterViewTest {
     void everySectionAndInvalidLineCanNameAVolume() {
         files.put(
                 VM,
-                "\uFEFFscsi0: a1:x.raw,shared=yes\r\n#scsi1: a1:note\r\nscis2 = file=a1:typo\r\n[old]\r\nmp0: /srv/a,b\r\nlock: migrate\r\n");
+                "\uFEFFscsi0: a1:x.raw,shared=yes\r\n#scsi1: a1:note\r\nscis2 = file=a1:typo\r\nscsi3:\u00A0a1:pasted\u200B,size=1M\r\n[old]\r\nmp0: /srv/a,b\r\nlock: migrate\r\n");
         var lines = guests().find(100).orElseThrow().lines();
         assertThat(lines.references())
                 .containsExactly(
                         new VolumeReference("scsi0", "a1:x.raw", "a1", true),
                         new VolumeReference("scis2", "a1:typo", "a1", false),
+                        new VolumeReference("scsi3", "a1:pasted", "a1", false),
                         new VolumeReference("mp0", "/srv/a", "", false),
                         new VolumeReference("mp0", "/srv/a,b", "", false));
         assertThat(lines.locks()).containsExactly("migrate");

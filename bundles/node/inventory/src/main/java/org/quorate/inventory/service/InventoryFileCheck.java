@@ -8,12 +8,10 @@ import org.quorate.pve.formats.FormatProblem;
 import org.quorate.pve.formats.GuestConfig;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
-import org.quorate.pve.formats.SectionFile;
-import org.quorate.pve.formats.SectionSyntax;
 import org.quorate.spi.files.FileCheck;
 import org.quorate.spi.files.FileProblem;
 
-/** Checks the files that describe guests, zones, and replication and backup jobs. */
+/** Checks the files that describe guests, and replication and backup jobs. */
 @Component(service = FileCheck.class)
 public final class InventoryFileCheck implements FileCheck {
     @Override
@@ -21,7 +19,6 @@ public final class InventoryFileCheck implements FileCheck {
         return List.of(
                 GuestType.QEMU.glob(),
                 GuestType.LXC.glob(),
-                ResourceReader.ZONES,
                 ReplicationConfig.FILE,
                 BackupJobs.FILE,
                 BackupJobs.CRON_FILE);
@@ -30,9 +27,6 @@ public final class InventoryFileCheck implements FileCheck {
     @Override
     public List<FileProblem> check(String path, byte[] content) {
         return switch (path) {
-            case ResourceReader.ZONES ->
-                warnings(
-                        SectionFile.parse(path, SectionSyntax.STANDARD, content).problems());
             case ReplicationConfig.FILE ->
                 warnings(ReplicationConfig.parse(content).problems());
             case BackupJobs.FILE -> warnings(BackupJobs.parse(content).problems());

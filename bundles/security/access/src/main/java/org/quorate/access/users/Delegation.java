@@ -85,7 +85,8 @@ record Delegation(String caller, Permissions before, Set<String> rootTokens, Set
             return comparison
                     .privilegeProblem(account, controlled, () -> changes.changedPaths(account))
                     .or(() ->
-                            comparison.rootAccessProblem(account, controlled, controlled || changes.isEdited(account)));
+                            comparison.rootAccessProblem(account, controlled, controlled || changes.isEdited(account)))
+                    .or(() -> comparison.demotionProblem(account, () -> changes.changedPaths(account)));
         });
     }
 
@@ -231,6 +232,21 @@ record Delegation(String caller, Permissions before, Set<String> rootTokens, Set
                 }
                 return had && controlled ? needsGrant(", because " + account + " has " + privilege) : Optional.empty();
             });
+        }
+
+        /** An ACL entry below {@code /} replaces what an administrator inherits, and can keep the administrator from removing that entry. */
+        Optional<String> demotionProblem(String account, Supplier<Set<String>> changedPaths) {
+            if (!isLimitedToken || !isRootEquivalent(before, account)) {
+                return Optional.empty();
+            }
+            return first(
+                    paths.select(account, changedPaths.get()),
+                    path -> privileges.stream()
+                            .filter(before.held(account, path)
+                                    .and(after.held(account, path).negate()))
+                            .findFirst()
+                            .flatMap(lost -> needsGrant(" to take " + new Privilege(lost, path) + " from " + account
+                                    + ", which is root-equivalent")));
         }
 
         private Optional<String> needsGrant(String reason) {

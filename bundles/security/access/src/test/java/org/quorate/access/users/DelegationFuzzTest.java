@@ -167,6 +167,10 @@ class DelegationFuzzTest {
                     if (changed && hasEffect(privilege, path) && !before.mayHandOut(caller, privilege, path)) {
                         found.add(account + ": " + privilege + " on " + path);
                     }
+                    boolean limited = caller.contains("!") && !before.isRootEquivalent(caller);
+                    if (limited && had && !has && before.isRootEquivalent(account)) {
+                        found.add(account + ": demoted on " + path);
+                    }
                 }
             }
             if (caller.contains("!") && !before.isRootEquivalent(caller)) {

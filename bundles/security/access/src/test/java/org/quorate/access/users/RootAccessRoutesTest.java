@@ -54,6 +54,9 @@ class RootAccessRoutesTest {
                 "PUT users/boss@pve enable=0",
                 "PUT users/boss@pve email=a@example.org",
                 "PUT users/boss@pve groups=staff",
+                "PUT acl path=/ roles=Administrator users=boss@pve propagate=0",
+                "PUT acl path=/vms roles=NoAccess users=boss@pve",
+                "PUT acl path=/access/groups roles=PVEAuditor users=ann@pve",
                 "PUT domains/pve comment=text"
             })
     void onlyATokenWithTheGrantChangesAnAccountWithRootAccess(String request) throws Exception {
@@ -76,6 +79,7 @@ class RootAccessRoutesTest {
                 "DELETE users/ann@pve/token/spare",
                 "DELETE users/ann@pve/token/plain",
                 "PUT acl path=/vms roles=Administrator users=joe@pve",
+                "PUT acl path=/pool/a roles=Administrator users=boss@pve",
                 "DELETE groups/staff"
             })
     void aTokenWithoutTheGrantManagesTheOtherAccounts(String request) throws Exception {

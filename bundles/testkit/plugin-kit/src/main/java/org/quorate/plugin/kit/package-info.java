@@ -4,7 +4,7 @@
  * org.quorate.plugin.kit.ClusterExtension} runs a plugin in a cluster of node processes.
  */
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 @NullMarked
 package org.quorate.plugin.kit;
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.access.SecretMask;
 import org.quorate.guest.GuestSpec;
 import org.quorate.storage.Volume;
@@ -152,11 +153,20 @@ public final class VmConfig {
         return notes;
     }
 
-    /** Masks the options of {@code args} in a message of QEMU, which quotes an option that it refuses. */
+    /** Masks the options of {@code args} in a message of QEMU, which repeats an option that it refuses, and quotes the offending part. */
     public String withoutSecrets(String message) {
-        return SecretMask.values(
-                message,
-                extraArguments.stream().filter(word -> word.contains("=")).toList());
+        var secrets = new ArrayList<String>();
+        for (var word : extraArguments) {
+            if (word.contains("=")) {
+                secrets.add(word);
+            }
+            if (!word.startsWith("-")) {
+                // A part without a name can be the rest of a value that contains a comma.
+                Stream.of(word.split(","))
+                        .forEach(part -> secrets.add("'" + part.substring(part.indexOf('=') + 1) + "'"));
+            }
+        }
+        return SecretMask.values(message, secrets);
     }
 
     /** Returns the settings for cloud-init. */
