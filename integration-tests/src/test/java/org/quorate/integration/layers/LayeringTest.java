@@ -384,6 +384,7 @@ class LayeringTest {
                 "spi.ha",
                 "pve.formats",
                 "tree",
+                "support",
                 "input");
         noClasses()
                 .that()

@@ -84,8 +84,8 @@ final class TestCluster {
         public TreeSnapshot snapshot() {
             var copy = new MemoryTree();
             copy.texts().putAll(texts());
-            if (copy.texts().keySet().stream().noneMatch(path -> path.endsWith("/100.conf"))) {
-                copy.texts().put(GuestType.QEMU.path(owner, 100), configuration());
+            if (nodes.containsKey(owner)) {
+                copy.texts().put(GuestType.QEMU.path(owner, VM), configuration());
             }
             return copy.snapshot();
         }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.quorate.access.SecretMask;
 import org.quorate.guest.GuestSpec;
 import org.quorate.storage.Volume;
@@ -162,8 +161,13 @@ public final class VmConfig {
             }
             if (!word.startsWith("-")) {
                 // A part without a name can be the rest of a value that contains a comma.
-                Stream.of(word.split(","))
-                        .forEach(part -> secrets.add("'" + part.substring(part.indexOf('=') + 1) + "'"));
+                for (var part : word.split(",", -1)) {
+                    secrets.add("'" + part.substring(part.indexOf('=') + 1) + "'");
+                    if (!part.isEmpty()
+                            && !part.contains("=")) { // QEMU takes it for a flag, and suggests its long form
+                        secrets.addAll(List.of(part + "=on", part.replaceFirst("^no", "") + "=off"));
+                    }
+                }
             }
         }
         return SecretMask.values(message, secrets);
