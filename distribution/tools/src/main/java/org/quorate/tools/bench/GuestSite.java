@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.quorate.ha.HaFile;
 import org.quorate.input.IoErrors;
 import org.quorate.launcher.StartException;
 import org.quorate.pve.formats.GuestType;
@@ -86,7 +85,7 @@ record GuestSite(Path mount, Path storage, int nodes) {
         write("user.cfg", accounts(users));
         write("firewall/cluster.fw", "[RULES]\n" + lines(users, rule -> "IN ACCEPT -p tcp -dport " + (10_000 + rule)));
         write(
-                HaFile.RESOURCES.path(),
+                "ha/resources.cfg",
                 lines(users, user -> "vm: " + (FIRST_ID + user * GUESTS_PER_USER + 1) + "\n\tstate stopped\n"));
         return users;
     }
