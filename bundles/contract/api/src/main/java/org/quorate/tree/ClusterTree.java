@@ -167,6 +167,16 @@ public interface ClusterTree {
     CompletableFuture<Long> sync();
 
     /**
+     * Waits until a file is stored as it is now. Only an empty file and a file with a temporary name, {@code NAME.tmp.DIGITS}, need this:
+     * their changes are acknowledged before they are stored. A {@link #rename} stores them too.
+     *
+     * <p>If a crash or partition has lost content of a temporary file, both calls remove the file and fail with {@link TreeError#EIO}.
+     */
+    default CompletableFuture<Long> fsync(String path) {
+        return sync();
+    }
+
+    /**
      * Acquires a cluster-wide lock, waiting until it is free. Locks are not reentrant.
      *
      * @param name the lock's directory below {@code priv/lock}; callers with the same name exclude each other

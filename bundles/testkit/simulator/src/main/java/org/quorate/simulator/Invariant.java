@@ -42,6 +42,8 @@ public enum Invariant {
     I24("an entry that a majority has deleted does not return with an older copy"),
     /** Locks. */
     I25("a released lock does not stay after it has returned with another copy"),
+    /** Temporary files. */
+    I26("a temporary file that has lost acknowledged content never gets its final name"),
     /** Isolation of faults. */
     PROGRESS("a healthy majority acknowledges writes within 5 token timeouts + 2 s, whatever the other nodes do"),
     /** Clones. */

@@ -19,6 +19,10 @@ final class FileChanges {
     private static final int O_ACCMODE = 03;
     private static final int O_TRUNC = 01000;
     private static final int O_APPEND = 02000;
+
+    /** Also part of O_SYNC. */
+    private static final int O_DSYNC = 010000;
+
     /** Missing from all files while the partition is not quorate, also for root. */
     private static final int OWNER_WRITES = 0200;
 
@@ -89,6 +93,23 @@ final class FileChanges {
         if (file == null) {
             return TreeChanges.failed(Errno.EBADF);
         }
+        var response = write(tree, write, file);
+        return (write.flags() & O_DSYNC) == 0
+                ? response
+                : response.thenCompose(written ->
+                        written instanceof Response.Failed ? TreeChanges.now(written) : fsync(tree, file, written));
+    }
+
+    /** Returns the answer once the file is stored. If it is gone, its former path tells whether it was deleted or lost. */
+    static CompletableFuture<Response> fsync(ClusterTree tree, OpenFile file, Response answer) {
+        var entry = file.entry();
+        return tree.path(entry.inode())
+                .or(() -> TreeChanges.path(tree, NodeView.node(entry.parent()), entry.name()))
+                .map(path -> TreeChanges.after(Prompt.promise(() -> tree.fsync(path)), () -> answer))
+                .orElseGet(() -> TreeChanges.now(answer));
+    }
+
+    private CompletableFuture<Response> write(ClusterTree tree, Request.Write write, OpenFile file) {
         long inode = NodeView.inode(write.node());
         var path = tree.path(inode);
         if (path.isEmpty()) {
@@ -156,7 +177,7 @@ final class FileChanges {
         return response;
     }
 
-    /** What was written is durable already; what remains is to empty a file that was opened for that. */
+    /** Empties a file that was opened with O_TRUNC and not written. */
     CompletableFuture<Response> settle(ClusterTree tree, long handle) {
         var file = handles.file(handle);
         if (file == null) {

@@ -7,13 +7,16 @@ import org.quorate.clusterfs.fuse.protocol.Errno;
 import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeError;
 
 /** Requests that make, remove and rename. Thread safe; nothing here waits. */
+@SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class NameChanges {
     private static final int O_EXCL = 0200;
+    private static final int O_TRUNC = 01000;
     /** No entry has it: its node would be 0. */
     private static final long NO_INODE = -1;
 
@@ -31,7 +34,14 @@ final class NameChanges {
 
     /** Somebody else may have made the file since the kernel looked: then it is opened, unless the caller excludes it. */
     CompletableFuture<Response> create(ClusterTree tree, Request.Create create) {
-        return create(tree, create, true);
+        var path = TreeChanges.path(tree, create.parent(), create.name());
+        if ((create.flags() & (O_EXCL | O_TRUNC)) != 0 || path.isEmpty() || tree.has(path.get())) {
+            return create(tree, create, true);
+        }
+        // The caller may be continuing a temporary file that a crash has lost. Otherwise this completes at once.
+        return TreeChanges.after(Prompt.promise(() -> tree.fsync(path.get())), () -> Response.DONE)
+                .thenCompose(checked ->
+                        checked instanceof Response.Failed ? TreeChanges.now(checked) : create(tree, create, true));
     }
 
     private CompletableFuture<Response> create(ClusterTree tree, Request.Create create, boolean again) {

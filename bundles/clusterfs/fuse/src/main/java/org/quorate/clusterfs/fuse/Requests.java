@@ -64,7 +64,7 @@ final class Requests {
             case Request.Open open -> read(open.node(), tree -> files.open(tree, open));
             case Request.Write write -> trees.with(tree -> files.write(tree, write));
             case Request.Flush(long _, long handle) -> settle(handle);
-            case Request.Synchronize(long _, long handle) -> settle(handle);
+            case Request.Synchronize(long _, long handle) -> synchronize(handle);
             case Request.Release(long _, long handle) -> {
                 handles.releaseFile(handle);
                 yield now(Response.DONE);
@@ -93,6 +93,18 @@ final class Requests {
             return TreeChanges.failed(Errno.EIO); // opened before a crash, which may have lost its truncation
         }
         return !file.truncatesAtClose() ? now(Response.DONE) : trees.with(tree -> files.settle(tree, handle));
+    }
+
+    /** The changes of a directory are stored when they are acknowledged. */
+    private CompletableFuture<Response> synchronize(long handle) {
+        if (handles.directory(handle) != null) {
+            return now(Response.DONE);
+        }
+        var file = handles.file(handle);
+        return settle(handle)
+                .thenCompose(settled -> file == null || settled instanceof Response.Failed
+                        ? now(settled)
+                        : trees.with(tree -> FileChanges.fsync(tree, file, Response.DONE)));
     }
 
     private Response forget(Request.Forget forget) {

@@ -29,6 +29,26 @@ class FileChangesTest {
     }
 
     @Test
+    void fsyncAndSynchronousWritesWaitForTheTree() {
+        fs.put("f.tmp.1", "old");
+        long handle = fs.open("f.tmp.1", O_WRONLY);
+        var fsync = new Request.Synchronize(fs.node("f.tmp.1"), handle);
+        fs.tree.takeChanges();
+        assertThat(fs.write("f.tmp.1", handle, 0, "new", O_WRONLY | 010000)).isEqualTo(new Response.Written(3));
+        assertThat(fs.ask(fsync)).isEqualTo(Response.DONE);
+        assertThat(fs.tree.takeChanges()).containsExactly("write f.tmp.1", "sync", "sync");
+        fs.tree.setFailure(TreeError.EIO);
+        assertThat(fs.ask(fsync)).isEqualTo(new Response.Failed(Errno.EIO));
+    }
+
+    @Test
+    void fsyncOfADirectorySucceeds() {
+        var opened = (Response.Opened) fs.ask(new Request.OpenDirectory(fs.node("")));
+        assertThat(fs.ask(new Request.Synchronize(fs.node(""), opened.handle())))
+                .isEqualTo(Response.DONE);
+    }
+
+    @Test
     void anErrorOfTheTreeIsTheErrorOfTheWrite() {
         fs.put("f", "old");
         long handle = fs.open("f", O_WRONLY);

@@ -29,7 +29,13 @@ final class Backlog {
      */
     record Waiting(TreeStep step, boolean several) {}
 
+    private final Pieces pieces = new Pieces();
     private List<Waiting> steps = new ArrayList<>();
+
+    /** Whether a waiting step decides if a losing copy gets a snapshot: it is no plain change, or the first of a node that is alone. */
+    private boolean decisive;
+
+    private boolean alone;
     private long bytes;
     private long added;
     private long taken;
@@ -42,17 +48,21 @@ final class Backlog {
             notifyAll();
         }
         added++;
-        steps.add(new Waiting(step, false));
         if (step instanceof TreeStep.Made made) {
-            for (PlacedEntry placed : made.put()) {
-                bytes += placed.entry().data().length;
-            }
+            bytes += pieces.add(steps, made);
+            decisive |= made.alone() != alone;
+            alone = made.alone();
+        } else {
+            pieces.clear();
+            steps.add(new Waiting(step, false));
+            decisive = true;
+            alone = false;
         }
         if (steps.size() > MAX_STEPS || bytes > MAX_BYTES) {
             shorten();
             urgent = true;
         }
-        if (urgent || isMuch()) {
+        if (urgent || decisive || isMuch()) {
             notifyAll();
         }
     }
@@ -82,6 +92,7 @@ final class Backlog {
         }
         end(row, shorter);
         steps = shorter;
+        pieces.clear();
         bytes = 0;
     }
 
@@ -150,12 +161,21 @@ final class Backlog {
         return closed;
     }
 
-    /** Waits until there is something, and then so long for more, unless it is wanted at once. Empty at the end. */
-    synchronized List<Waiting> take(long companyMillis) throws InterruptedException {
+    /**
+     * Returns the waiting steps, unless they are few: then it waits for more. Empty after closing.
+     *
+     * @param companyMillis the minimum wait for more steps
+     * @param intervalMillis the minimum time until the return, unless a step is decisive
+     */
+    synchronized List<Waiting> take(long companyMillis, long intervalMillis) throws InterruptedException {
+        long began = System.nanoTime();
         while (steps.isEmpty() && !urgent && !closed) {
             wait();
         }
         await(companyMillis, () -> urgent || closed || isMuch());
+        await(intervalMillis - (System.nanoTime() - began) / 1_000_000, () -> urgent || closed || isMuch() || decisive);
+        pieces.clear();
+        decisive = false;
         var all = steps;
         steps = new ArrayList<>();
         bytes = 0;

@@ -45,8 +45,11 @@ public final class HistoryRecorder implements TreeRecorder {
 
     private static final System.Logger LOG = System.getLogger(HistoryRecorder.class.getName());
 
-    /** So much history can be lost with the process or the power. */
+    /** The wait for further changes after the first. */
     private static final long COMPANY_MILLIS = 1000;
+
+    /** A transaction writes some 40 KiB even for one change, so they are this far apart. A crash can lose so much history. */
+    private static final long INTERVAL_MILLIS = 10_000;
 
     private static final long RETRY_MILLIS = 10_000;
     private static final long FLUSH_MILLIS = 10_000;
@@ -245,9 +248,9 @@ public final class HistoryRecorder implements TreeRecorder {
     private void run() {
         try {
             while (!backlog.isClosed()) {
-                write(backlog.take(COMPANY_MILLIS));
+                write(backlog.take(COMPANY_MILLIS, INTERVAL_MILLIS));
             }
-            write(backlog.take(0));
+            write(backlog.take(0, 0));
         } catch (InterruptedException e) {
             throw new AssertionError("the history thread is never interrupted", e);
         }

@@ -22,7 +22,7 @@ class BacklogTest {
             tree.put("f" + i, text + i);
         }
         tree.delete("gone");
-        var waiting = backlog.take(0);
+        var waiting = backlog.take(0, 0);
         assertThat(waiting).hasSizeLessThan(10).anyMatch(Backlog.Waiting::several);
         var file = new HistoryFile(folder.resolve("history.db")).prepare();
         try (var writer = new StepWriter(file.connect());
@@ -39,11 +39,11 @@ class BacklogTest {
     void whatCouldNotBeWrittenWaitsBeforeWhatCameLater() throws Exception {
         var backlog = new Backlog();
         var tree = new FakeTree().record(backlog::add).put("a", "1");
-        var failed = backlog.take(0);
+        var failed = backlog.take(0, 0);
         tree.put("b", "1");
         backlog.putBack(failed);
         assertThat(backlog.flush(1)).isFalse();
-        assertThat(backlog.take(0))
+        assertThat(backlog.take(0, 0))
                 .extracting(waiting -> waiting.step().after().version())
                 .containsExactly(1L, 3L);
         backlog.written();

@@ -2,28 +2,37 @@ package org.quorate.clusterfs.commit;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.clusterfs.replica.Guarantee;
 import org.quorate.clusterfs.replica.Replica;
-import org.quorate.clusterfs.tree.Change;
 
 /**
- * Decides when this node acknowledges a change that it has applied. Three conditions must hold: the change is
- * {@linkplain Replica#durableVersion durable}, all ring members have received it, and the node is still quorate.
+ * Decides when this node acknowledges a change that it has applied. All ring members must have received it, and the node must still be
+ * quorate. A change that is to be {@linkplain Guarantee#STORED stored} must also be {@linkplain Replica#durableVersion durable}.
  *
  * @param <R> a request
  */
 public final class Acknowledgements<R> {
-    private final ArrayDeque<Pending<R>> queue = new ArrayDeque<>();
+    private final ArrayDeque<Pending<R>> stored = new ArrayDeque<>();
+
+    /** The requests that wait for no disk, not even behind those that do. */
+    private final ArrayDeque<Pending<R>> unstored = new ArrayDeque<>();
+
+    private long count;
 
     /** A request that is applied and not yet acknowledged. */
     public static final class Pending<R> {
         private final R request;
         private final long version;
+        private final long serial;
         private boolean received;
 
-        private Pending(R request, long version) {
+        private Pending(R request, long version, long serial) {
+            this.serial = serial;
             this.request = request;
             this.version = version;
         }
@@ -36,15 +45,11 @@ public final class Acknowledgements<R> {
     /** The requests to acknowledge, and those that fail because quorum is lost. */
     public record Decision<R>(List<R> acknowledged, List<R> inquorate) {}
 
-    /** Returns whether a change waits for the disks and the members. Creating an empty file does not, as in a local file system. */
-    public static boolean isDurable(Change change) {
-        return !(change instanceof Change.Create);
-    }
-
-    /** Begins to track a durable request, after which the copy has this version. */
-    public Pending<R> applied(R request, long version) {
-        var pending = new Pending<>(request, version);
-        queue.add(pending);
+    /** Begins to track a request, after which the copy has this version. */
+    public Pending<R> applied(R request, long version, Guarantee guarantee) {
+        assert guarantee != Guarantee.APPLIED : "such a request waits for nothing";
+        var pending = new Pending<>(request, version, ++count);
+        (guarantee == Guarantee.STORED ? stored : unstored).add(pending);
         return pending;
     }
 
@@ -53,33 +58,46 @@ public final class Acknowledgements<R> {
         pending.received = true;
     }
 
-    /** Settles the received changes, in order. Call it only while the local copy is known to be the group's. */
+    /** Settles the received changes. Call it only while the local copy is known to be the group's. */
     public Decision<R> decide(boolean quorate, long durableVersion) {
         var decision = new Decision<R>(new ArrayList<>(), new ArrayList<>());
-        for (var next = queue.peek();
-                next != null && next.received && (!quorate || next.version <= durableVersion);
-                next = queue.peek()) {
-            (quorate ? decision.acknowledged : decision.inquorate).add(queue.remove().request);
-        }
+        var settled = quorate ? decision.acknowledged : decision.inquorate;
+        settle(stored, quorate ? durableVersion : Long.MAX_VALUE, settled);
+        settle(unstored, Long.MAX_VALUE, settled);
         return decision;
+    }
+
+    private void settle(ArrayDeque<Pending<R>> queue, long maxVersion, List<R> settled) {
+        for (var next = queue.peek();
+                next != null && next.received && next.version <= maxVersion;
+                next = queue.peek()) {
+            settled.add(queue.remove().request);
+        }
     }
 
     /** Forgets the oldest requests that have failed otherwise, so that a stalled quorum does not accumulate them. */
     public void forget(Predicate<R> failed) {
-        while (!queue.isEmpty() && failed.test(queue.element().request)) {
-            queue.remove();
+        for (var queue : List.of(stored, unstored)) {
+            while (!queue.isEmpty() && failed.test(queue.element().request)) {
+                queue.remove();
+            }
         }
     }
 
     /** Returns the oldest request that is not acknowledged. */
     public Optional<R> oldest() {
-        return Optional.ofNullable(queue.peek()).map(Pending::request);
+        return Stream.concat(stored.stream().limit(1), unstored.stream().limit(1))
+                .min(Comparator.comparingLong(pending -> pending.serial))
+                .map(Pending::request);
     }
 
     /** Returns all requests, which can never be acknowledged: another copy has won, or the node has left the group. */
     public List<R> abandon() {
-        var abandoned = queue.stream().map(Pending::request).toList();
-        queue.clear();
+        var abandoned = Stream.concat(stored.stream(), unstored.stream())
+                .map(Pending::request)
+                .toList();
+        stored.clear();
+        unstored.clear();
         return abandoned;
     }
 }

@@ -26,13 +26,21 @@ public final class Batch<B> {
 
     void add(Tree after, List<Entry> put, List<Entry> removed) {
         for (var entry : removed) {
-            rows.put(entry.inode(), Optional.empty());
+            replace(entry.inode(), Optional.empty());
         }
         for (var entry : put) {
-            rows.put(entry.inode(), Optional.of(entry));
-            bytes += entry.size();
+            replace(entry.inode(), Optional.of(entry));
         }
         tree = after;
+    }
+
+    private void replace(long inode, Optional<Entry> row) {
+        var before = rows.put(inode, row);
+        bytes += size(row) - (before == null ? 0 : size(before));
+    }
+
+    private static int size(Optional<Entry> row) {
+        return row.map(Entry::size).orElse(0);
     }
 
     void endWith(B last) {

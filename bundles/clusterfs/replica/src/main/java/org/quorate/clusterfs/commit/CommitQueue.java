@@ -8,15 +8,18 @@ import org.quorate.clusterfs.tree.Tree;
 
 /**
  * Groups applied changes into transactions, in order. A commit contains everything that was applied before it. A change that no request
- * waits for may stay here for {@link #MAX_DELAY_NANOS}, to share a transaction with later changes.
+ * waits for stays here for a {@linkplain #delayNanos while}, to share a transaction with later changes. Every commit ends with an fsync.
  *
  * <p>The queue never slows the group down. A batch holds each entry once, so a stalled store keeps little besides the current copy.
  *
  * @param <B> a barrier, see {@link Batch}
  */
 public final class CommitQueue<B> {
-    /** Maximum time for which a batch that is not {@link #isUrgent urgent} stays in memory. */
+    /** Maximum delay of a batch with a checkpoint that is not urgent. */
     public static final long MAX_DELAY_NANOS = 10_000_000;
+
+    /** Maximum delay of a batch without a checkpoint. It has only temporary files, and releases and renewals of locks. */
+    public static final long MAX_DEFERRAL_NANOS = 1_000_000_000;
 
     /** A larger batch is committed without delay. */
     private static final long MAX_DELAYED_BYTES = 1 << 20;
@@ -52,14 +55,12 @@ public final class CommitQueue<B> {
         return sealed.isEmpty() && open.isEmpty();
     }
 
-    /** Returns whether the next batch must be committed without delay. */
-    public boolean isUrgent() {
-        return !sealed.isEmpty() || open.isAwaited() || isLarge();
-    }
-
-    /** Returns whether the collecting batch is too large to be delayed. */
-    public boolean isLarge() {
-        return open.bytes() > MAX_DELAYED_BYTES;
+    /** Returns for how long the next batch may stay in memory. */
+    public long delayNanos() {
+        if (!sealed.isEmpty() || open.isAwaited() || open.bytes() > MAX_DELAYED_BYTES) {
+            return 0;
+        }
+        return open.checkpoint() != null ? MAX_DELAY_NANOS : MAX_DEFERRAL_NANOS;
     }
 
     /** Removes and returns the oldest batch, which may be empty. */

@@ -1,7 +1,7 @@
 /**
  * Decides when a change is sent, committed, synced to disk and acknowledged.
  *
- * <p>The classes have no I/O, threads or clocks, and are not thread-safe. The cluster file system service and the simulator
+ * <p>The classes have no I/O, threads or clocks, and are not thread-safe unless they say so. The cluster file system service and the simulator
  * both run them.
  *
  * <p>Exported for the simulator only; not a contract.

@@ -46,6 +46,14 @@ public final class Baseline {
         return accounts;
     }
 
+    /** Returns whether a path existed. */
+    public boolean has(String path) {
+        return switch (source) {
+            case Listing listing -> listing.paths().containsKey(path);
+            case Unread(var tree) -> tree.find(path) != null;
+        };
+    }
+
     Fingerprint at(String path) {
         return paths().getOrDefault(path, Fingerprint.ABSENT);
     }

@@ -91,8 +91,9 @@ final class Changes {
                         : "only synchronized members apply and send changes";
                 state.tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
-                effects.add(new ReplicaEffect.Made(own, frame.count(), applied));
-                durability.applied(change, sender, effects);
+                var guarantee = Guarantee.of(change, applied.before(), state.members.size() == 1);
+                effects.add(new ReplicaEffect.Made(own, frame.count(), change, applied, guarantee));
+                durability.applied(change, guarantee, sender, effects);
                 survivorship.applied(applied, effects);
                 divergence.applied(applied, effects);
                 if (own) {

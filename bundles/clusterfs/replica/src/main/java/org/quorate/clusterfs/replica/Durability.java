@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.tree.Change;
+import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.wire.Frame;
 import org.quorate.clusterfs.wire.Frame.Stored.Kind;
 
@@ -39,6 +40,9 @@ final class Durability {
 
     /** The members that took part in the last round and do not report. */
     private final Set<Member> older = new TreeSet<>();
+
+    /** The members that run release 0.3.0. */
+    private final Set<Member> previous = new HashSet<>();
 
     /** The last checkpoint that was passed to the host, and the version of the last urgent one. */
     private Checkpoint requested = new Checkpoint(0, 0, false);
@@ -70,12 +74,20 @@ final class Durability {
         this.sent = new StoreReports(state);
     }
 
-    /** Starts again with the members of a round, or with none. */
-    void restart(Collection<Member> reporting, Collection<Member> notReporting) {
+    /** Starts again without other members. */
+    void restart(Collection<Member> self) {
+        restart(self, List.of(), List.of());
+    }
+
+    /** Starts again with the members of a round. */
+    void restart(Collection<Member> reporting, Collection<Member> notReporting, Collection<Member> ofPreviousRelease) {
         reports.clear();
         reporting.forEach(member -> reports.put(member, Report.NONE));
         older.clear();
         older.addAll(notReporting);
+        previous.clear();
+        previous.addAll(ofPreviousRelease);
+        previous.remove(state.self);
         membersLeft();
     }
 
@@ -83,7 +95,8 @@ final class Durability {
     void membersLeft() {
         reports.keySet().retainAll(state.members);
         older.retainAll(state.members);
-        sent.restart(older.isEmpty());
+        previous.retainAll(state.members);
+        sent.restart(older.isEmpty(), previous.isEmpty());
         confirmedVersion = 0;
         durableVersion = 0;
         requestedLineage = null;
@@ -130,22 +143,27 @@ final class Durability {
         return state.isSynced() ? durableVersion : 0;
     }
 
-    /** Requests the flush of a change. The host hurries the flush for its own requests. */
-    void applied(Change change, Member sender, Effects effects) {
+    /** Requests the flush of a change, unless it can wait for a later one. The host hurries the flush for its own requests. */
+    void applied(Change change, Guarantee guarantee, Member sender, Effects effects) {
+        boolean awaited = guarantee == Guarantee.STORED || (previous.contains(sender) && isAwaitedByPrevious(change));
+        if (!awaited && guarantee.defersCommit(change)) {
+            return;
+        }
         long version = state.tree.version();
-        boolean urgent = !sender.equals(state.self) && older.isEmpty() && isAwaited(change);
+        boolean urgent = awaited && !sender.equals(state.self) && older.isEmpty();
         if (version != (urgent ? urgentVersion : requested.version())) {
             flush(urgent, effects);
         }
-        sent.applied(sender, effects);
-        sent.watch(durableVersion, effects);
+        if (awaited) {
+            sent.applied(sender, effects);
+            sent.watch(durableVersion, effects);
+        }
     }
 
-    /** A sender does not wait for an empty file, or for a temporary one that it renames next. */
-    private static boolean isAwaited(Change change) {
+    /** Release 0.3.0 waits for the disks after each change, except for an empty file and the content of its own replacements. */
+    private static boolean isAwaitedByPrevious(Change change) {
         return !(change instanceof Change.Create)
-                && !(change instanceof Change.Write write
-                        && write.path().startsWith(".put-", write.path().lastIndexOf('/') + 1));
+                && !(change instanceof Change.Write write && Paths.isReplacement(write.path()));
     }
 
     private void flush(boolean urgent, Effects effects) {
@@ -289,6 +307,6 @@ final class Durability {
         flushedSerial = requested.serial();
         slowPolls = 0;
         state.disarm(ReplicaTimer.STORE);
-        restart(List.of(), List.of());
+        restart(List.of());
     }
 }

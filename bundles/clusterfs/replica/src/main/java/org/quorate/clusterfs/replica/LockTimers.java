@@ -12,7 +12,7 @@ import org.quorate.clusterfs.tree.Tree;
 
 /**
  * Since when this node knows each lock as it is. A lock's age is never taken from its time in the tree, which is
- * another node's clock. A lock that a synchronisation leaves as it is keeps its age.
+ * another node's clock. A lock that a synchronisation leaves as it is keeps its age, unless this node may have missed a renewal.
  */
 final class LockTimers {
     /** How long a lock holds that is not refreshed. */
@@ -21,6 +21,8 @@ final class LockTimers {
     private record Since(long version, long nanos) {}
 
     private final Map<Long, Since> byInode = new HashMap<>();
+
+    private boolean missedRenewals;
 
     LockTimers(Tree tree, long nowNanos) {
         rebuild(tree, nowNanos);
@@ -33,6 +35,22 @@ final class LockTimers {
         }
         byInode.keySet().retainAll(entries.stream().map(Entry::inode).collect(Collectors.toSet()));
         entries.forEach(entry -> changed(entry, nowNanos));
+    }
+
+    /** Notes that a majority can continue without this node. */
+    void mayMissRenewals() {
+        missedRenewals = true;
+    }
+
+    /**
+     * Restarts all timers after a round, if this node may have missed a renewal. A renewal is acknowledged before it is stored, so the other
+     * members' copy may lack it although it counts. Their own timers are safe, because they restart with the process.
+     */
+    void synced(long nowNanos) {
+        if (missedRenewals) {
+            byInode.replaceAll((_, since) -> new Since(since.version(), nowNanos));
+        }
+        missedRenewals = false;
     }
 
     private static List<Entry> entries(Tree tree) {

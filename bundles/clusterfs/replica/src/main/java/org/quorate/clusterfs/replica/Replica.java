@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.replica;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -44,9 +45,14 @@ public final class Replica {
      * @param standalone whether the node belongs to no cluster; nothing is tracked for a merge then
      * @param beforeUnacknowledged returns the copy before the oldest change of this node that is applied and not acknowledged, or null
      *     if there is no such change
+     * @param pendingRenames returns the temporary files whose rename this node has sent and not yet applied
      */
     public record Setup(
-            Lineage lineage, boolean standalone, Supplier<@Nullable Tree> beforeUnacknowledged, Identity identity) {}
+            Lineage lineage,
+            boolean standalone,
+            Supplier<@Nullable Tree> beforeUnacknowledged,
+            Supplier<Collection<String>> pendingRenames,
+            Identity identity) {}
 
     /** Creates a replica with the copy that this node has stored, outside the group. */
     public Replica(Tree tree, Setup setup, Moment now) {
@@ -75,7 +81,8 @@ public final class Replica {
                 locks,
                 merger,
                 survivorship,
-                returnedLocks);
+                returnedLocks,
+                new PendingRenames(state, divergence, setup.pendingRenames()));
     }
 
     /** Returns the current copy. */

@@ -4,6 +4,7 @@ import java.util.List;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.tree.Applied;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
@@ -26,7 +27,8 @@ public sealed interface ReplicaEffect {
      *
      * @param own whether this process sent it, with that count
      */
-    record Made(boolean own, long count, Applied applied) implements ReplicaEffect {}
+    record Made(boolean own, long count, Change change, Applied applied, Guarantee guarantee)
+            implements ReplicaEffect {}
 
     /** A change of this process was delivered and not applied. */
     record Dropped(long count, Errno error) implements ReplicaEffect {}
@@ -46,6 +48,7 @@ public sealed interface ReplicaEffect {
 
     /**
      * Report {@link ReplicaEvent.Flushed} when all earlier changes and lineages are on disk. A later checkpoint may be reported instead.
+     * Changes that no checkpoint follows may wait longer for their commit.
      *
      * @param urgent whether another member may be waiting for it
      */

@@ -162,6 +162,14 @@ final class StateRound {
         return without(List.copyOf(present()), ancestries.keySet());
     }
 
+    /** Returns the members that run release 0.3.0. */
+    List<Member> previousMembers() {
+        return ancestries.entrySet().stream()
+                .filter(member -> member.getValue().evidence() == null)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns the versions that pmxcfs and releases before 0.3.0 have sent so far. */
     Map<Member, Long> versionsOfOlderMembers() {
         var versions = new TreeMap<Member, Long>();

@@ -10,14 +10,17 @@ import org.quorate.clusterfs.wire.Frame.Stored.Kind;
 /**
  * Reports to other members what this node has stored.
  *
- * <p>If all n members announce a change to all others, that takes n (n - 1) packets. In a large group, they therefore reply only to the
+ * <p>If all n members announced a change to all others, that would take n (n - 1) packets and the token. They therefore reply only to the
  * sender of the change. Replies can be lost, so a sender that waits too long requests announcements.
  */
 final class StoreReports {
-    /** A smaller group announces every flush. That costs little there, and a single lost reply could delay a write. */
-    private static final int MIN_REPLYING_MEMBERS = 5;
+    /** In a smaller group, release 0.3.0 expects announcements, and would not request them after a lost reply. */
+    private static final int MIN_MEMBERS_OF_PREVIOUS_RELEASE = 5;
 
-    private static final long REPLY_TIMEOUT_NANOS = 500_000_000L;
+    /** The wait for replies grows with the number of packets that a request causes. */
+    private static final long TIMEOUT_NANOS_PER_PACKET = 5_000_000L;
+
+    private static final long MAX_TIMEOUT_NANOS = 500_000_000L;
     private static final long NONE = -1;
 
     private final ReplicaState state;
@@ -26,6 +29,7 @@ final class StoreReports {
     private final Map<Member, Long> waiting = new TreeMap<>();
 
     private boolean enabled;
+    private boolean usesReplies;
 
     /** How many announcements of this node are not delivered yet. */
     private int underWay;
@@ -53,9 +57,15 @@ final class StoreReports {
         this.state = state;
     }
 
-    /** Starts again after a membership change, after which all members announce what they store. */
-    void restart(boolean allUnderstand) {
-        enabled = allUnderstand;
+    /**
+     * Starts again after a membership change, after which all members announce what they store.
+     *
+     * @param allReport whether all members run release 0.3.0 or later
+     * @param allReply whether all of those run a later release
+     */
+    void restart(boolean allReport, boolean allReply) {
+        enabled = allReport;
+        usesReplies = allReport && (allReply || state.members.size() >= MIN_MEMBERS_OF_PREVIOUS_RELEASE);
         underWay = 0;
         stored = null;
         waiting.clear();
@@ -75,7 +85,7 @@ final class StoreReports {
 
     /** Notes that a sender waits for the current version, even if its change was refused. */
     void applied(Member sender, Effects effects) {
-        if (!usesReplies()) {
+        if (!usesReplies || state.members.size() < 2) {
             return;
         }
         long version = state.tree.version();
@@ -94,7 +104,7 @@ final class StoreReports {
             return;
         }
         stored = checkpoint;
-        if (!usesReplies() || announcedVersion < requiredVersion) {
+        if (!usesReplies || announcedVersion < requiredVersion) {
             announce(checkpoint, Kind.ANNOUNCEMENT, effects);
         } else if (!waiting.isEmpty()) {
             effects.add(
@@ -144,7 +154,8 @@ final class StoreReports {
             request(effects); // the early replies did not count, and are not repeated
         } else if (settled < version && !state.isArmed(ReplicaTimer.REPLIES)) {
             watchedVersion = version;
-            state.arm(ReplicaTimer.REPLIES, REPLY_TIMEOUT_NANOS, effects);
+            long packets = (long) state.members.size() * (state.members.size() - 1);
+            state.arm(ReplicaTimer.REPLIES, Math.min(packets * TIMEOUT_NANOS_PER_PACKET, MAX_TIMEOUT_NANOS), effects);
         }
     }
 
@@ -159,10 +170,6 @@ final class StoreReports {
             requestedVersion = stored.version();
             announce(stored, Kind.REQUEST, effects);
         }
-    }
-
-    private boolean usesReplies() {
-        return enabled && state.members.size() >= MIN_REPLYING_MEMBERS;
     }
 
     private void announce(Checkpoint checkpoint, Kind kind, Effects effects) {

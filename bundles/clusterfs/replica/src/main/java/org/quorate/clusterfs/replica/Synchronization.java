@@ -36,6 +36,7 @@ final class Synchronization {
     private final Merger merger;
     private final Survivorship survivorship;
     private final ReturnedLocks returnedLocks;
+    private final PendingRenames renames;
     private long extendedNanos;
 
     Synchronization(
@@ -48,7 +49,8 @@ final class Synchronization {
             LockTimers locks,
             Merger merger,
             Survivorship survivorship,
-            ReturnedLocks returnedLocks) {
+            ReturnedLocks returnedLocks,
+            PendingRenames renames) {
         this.state = state;
         this.changes = changes;
         this.divergence = divergence;
@@ -59,6 +61,7 @@ final class Synchronization {
         this.merger = merger;
         this.survivorship = survivorship;
         this.returnedLocks = returnedLocks;
+        this.renames = renames;
     }
 
     /** Forgets the members, because this node joins or becomes a learner. */
@@ -69,6 +72,8 @@ final class Synchronization {
         changes.clear();
         durability.joining();
         survivorship.withdrawn();
+        locks.mayMissRenewals();
+        renames.separated();
     }
 
     void membershipChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
@@ -79,6 +84,10 @@ final class Synchronization {
         survivorship.membersChanged();
         var staying = new ArrayList<>(changed.members());
         staying.removeAll(changed.joined());
+        renames.membershipChanged(staying, changed.joined());
+        if (state.votes.leavesMajority(staying)) {
+            locks.mayMissRenewals();
+        }
         divergence.sharedWith(durability.storedVersions(), effects);
         divergence.remaining(staying, effects);
         var why = changed.members().stream().map(Member::toString).collect(Collectors.joining(", ", "members ", ""));
@@ -93,7 +102,7 @@ final class Synchronization {
         members.clear();
         members.addAll(changed.members());
         state.synced.clear();
-        durability.restart(List.of(state.self), List.of());
+        durability.restart(List.of(state.self));
         if (!member) {
             state.leave("the group continued without this node", effects);
             return;
@@ -173,6 +182,10 @@ final class Synchronization {
         if (!(state.phase instanceof Phase.StartSync(var round))) {
             return; // the round has ended here
         }
+        if (renames.areUnsafe()) {
+            state.rejoin("a rename is under way, and another copy may lack the content of its file", effects);
+            return;
+        }
         if (sender.nodeId() != state.members.first().nodeId()) {
             effects.add(new ReplicaEffect.Report("synchronisation started by " + sender + ", not by the lowest node"));
         }
@@ -248,7 +261,9 @@ final class Synchronization {
                 round.present().stream()
                         .filter(member -> !older.contains(member))
                         .toList(),
-                older);
+                older,
+                round.previousMembers());
+        renames.decided();
         state.synced.addAll(verdict.synced());
         if (state.synced.containsAll(round.present())) {
             divergence.won(verdict, effects);
@@ -332,6 +347,7 @@ final class Synchronization {
         effects.add(new ReplicaEffect.Replaced(state.tree, result.tree(), result.put(), result.removed(), diverged));
         state.tree = result.tree();
         locks.rebuild(state.tree, effects.now().nanos());
+        renames.separated();
         merger.restart();
         state.synced.addAll(state.members);
         becomeSynced("adopted version " + state.tree.version() + " of " + round.leader(), state.tree, effects);
@@ -347,7 +363,9 @@ final class Synchronization {
         state.disarm(ReplicaTimer.SYNC);
         if (state.members.size() > 1) {
             transfer.reset();
+            locks.synced(effects.now().nanos());
         }
+        renames.synced();
         verification.schedule(effects);
         changes.applyWaiting(effects);
         confirm(effects);

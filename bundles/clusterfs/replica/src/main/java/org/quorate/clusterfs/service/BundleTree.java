@@ -112,6 +112,11 @@ public final class BundleTree implements ClusterTree {
         return change(tree::sync);
     }
 
+    @Override
+    public CompletableFuture<Long> fsync(String path) {
+        return change(() -> tree.fsync(path));
+    }
+
     // ---- reads
 
     @Override

@@ -694,6 +694,23 @@ public final class ClusterTreeService implements ClusterTree {
         return result;
     }
 
+    @Override
+    public CompletableFuture<Long> fsync(String path) {
+        var file = host.tree().find(path);
+        boolean unstored = file != null && (file.size() == 0 || Paths.isTemporary(path)) && !host.isDurable(file);
+        // A sync ends with the copy of the group, so a loss is known by then.
+        return (unstored ? sync() : unchanged())
+                .thenCompose(version ->
+                        host.isIncomplete(path) ? removeIncomplete(path) : CompletableFuture.completedFuture(version));
+    }
+
+    private CompletableFuture<Long> removeIncomplete(String path) {
+        // This may be the ring thread, which must not wait for the send queue.
+        return Prompt.promise(() -> delete(path))
+                .handle((_, _) -> Errors.of(Errno.EIO, "fsync " + path, Errors.CONTENT_LOST))
+                .thenCompose(CompletableFuture::failedFuture);
+    }
+
     private CompletableFuture<Long> unchanged() {
         return CompletableFuture.completedFuture(host.tree().version());
     }

@@ -3,6 +3,7 @@ package org.quorate.clusterfs.service;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,9 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.Acknowledgements;
 import org.quorate.clusterfs.commit.Acknowledgements.Pending;
+import org.quorate.clusterfs.commit.TemporaryFiles;
+import org.quorate.clusterfs.replica.Guarantee;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Operation;
@@ -37,6 +41,7 @@ final class Outbox {
     private final BooleanSupplier quorate;
     private final Consumer<String> leftOvers;
     private final Executor replies;
+    private final TemporaryFiles temporaryFiles;
     private final ReentrantLock sending = new ReentrantLock();
     private final ArrayDeque<Request> held = new ArrayDeque<>();
     private final Map<Long, Request> pending = new ConcurrentHashMap<>();
@@ -56,7 +61,13 @@ final class Outbox {
      * @param leftOvers receives the temporary files to be removed
      * @param replies completes the requests whose callers may block
      */
-    Outbox(IntSupplier seconds, BooleanSupplier quorate, Consumer<String> leftOvers, Executor replies) {
+    Outbox(
+            IntSupplier seconds,
+            BooleanSupplier quorate,
+            Consumer<String> leftOvers,
+            Executor replies,
+            TemporaryFiles temporaryFiles) {
+        this.temporaryFiles = temporaryFiles;
         this.seconds = seconds;
         this.quorate = quorate;
         this.leftOvers = leftOvers;
@@ -149,8 +160,13 @@ final class Outbox {
         if (answered) {
             pending.put(number, request);
         }
-        var errno = trySend(
-                group, operation, number, request.urgency(), mayWait ? request.deadlineNanos() : System.nanoTime());
+        // Checked again after the request has become pending. So either a round finds it in pendingRenames, or the
+        // checks see
+        // that round.
+        long deadline = mayWait ? request.deadlineNanos() : System.nanoTime();
+        var errno = open != group
+                ? Errno.EBUSY
+                : trySend(group, checked(operation, request), number, request.urgency(), deadline);
         if (errno != null) {
             request.sendFailed();
         }
@@ -158,6 +174,22 @@ final class Outbox {
             return errno;
         }
         return null; // endPending has already failed this message
+    }
+
+    private Operation checked(Operation operation, Request request) {
+        if (operation instanceof Operation.Make(Change.Rename rename)) {
+            var checked = temporaryFiles.checked(rename);
+            request.contentLost(!checked.equals(rename));
+            return new Operation.Make(checked);
+        }
+        return operation;
+    }
+
+    /** Returns the temporary files whose rename is sent and not yet applied. */
+    Collection<String> pendingRenames() {
+        return pending.values().stream()
+                .flatMap(request -> request.renamedTemporary().stream())
+                .toList();
     }
 
     private @Nullable Errno trySend(
@@ -253,12 +285,12 @@ final class Outbox {
         return pending.remove(number);
     }
 
-    /** Begins to wait until a change is durable and all ring members have received it. */
-    void awaitAcknowledgement(ProcessGroup group, Request request, long version) {
+    /** Begins to wait until the guarantee of a change holds. */
+    void awaitAcknowledgement(ProcessGroup group, Request request, long version, Guarantee guarantee) {
         Pending<Request> applied;
         synchronized (acknowledgements) {
             acknowledgements.forget(earlier -> earlier.future().isDone());
-            applied = acknowledgements.applied(request, version);
+            applied = acknowledgements.applied(request, version, guarantee);
         }
         group.whenHeldByAll(() -> received(applied));
     }
@@ -283,6 +315,10 @@ final class Outbox {
     /** Sets the version up to which changes may be acknowledged. It counts from the next {@link #decide}. */
     void durableUpTo(long version) {
         durableVersion = version;
+    }
+
+    long durableVersion() {
+        return durableVersion;
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.clusterfs.commit.TemporaryFiles;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Absence;
 import org.quorate.clusterfs.replica.Checkpoint;
+import org.quorate.clusterfs.replica.Guarantee;
 import org.quorate.clusterfs.replica.Identity;
 import org.quorate.clusterfs.replica.LockAge;
 import org.quorate.clusterfs.replica.Member;
@@ -77,6 +80,8 @@ final class ReplicaHost {
     private final BlockingDetector blockingDetector;
     private final Recorders recorders;
     private final TemporaryNames temporaryNames;
+    private final TemporaryJournal journal;
+    private final TemporaryFiles temporaryFiles;
     private final StoreWriter writer;
     private final Persistence persistence;
     private final Outbox outbox;
@@ -142,7 +147,10 @@ final class ReplicaHost {
         this.tree = tree;
         this.background = new BackgroundTasks(timer);
         this.membership = new GroupMembership(this, guard, background);
-        this.outbox = new Outbox(ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background);
+        this.journal = new TemporaryJournal(mark.directory());
+        this.temporaryFiles = new TemporaryFiles(journal.load(), tree);
+        this.outbox = new Outbox(
+                ReplicaHost::seconds, () -> votes.get().quorate(), this::removeLeftOver, background, temporaryFiles);
         this.writer = new StoreWriter(
                 store, tree, mark::stored, this::flushed, this::storeFailed, this::storeRecovered, metrics);
         this.persistence = new Persistence(writer, mark.lineage(), this.damage);
@@ -152,11 +160,15 @@ final class ReplicaHost {
                 Lineage.resume(stored, mark.version(), tree),
                 damage == null && mark.lineage().isStandalone(tree),
                 outbox::beforeUnacknowledged,
+                outbox::pendingRenames,
                 identity);
         this.replica = new Replica(tree, setup, now());
         this.votingRight = new VotingRight(mark.version(), tree.version());
         if (!votingRight.isComplete()) {
             mark.incomplete(tree.version());
+        }
+        if (!temporaryFiles.journal(0).isEmpty()) {
+            var _ = writeJournal(); // later commits must not hide the loss from the next process
         }
         writer.start();
         checkCapacity(tree);
@@ -248,6 +260,16 @@ final class ReplicaHost {
         }
     }
 
+    /** Returns whether a temporary file lacks content that this node has acknowledged. */
+    boolean isIncomplete(String path) {
+        return temporaryFiles.isIncomplete(path);
+    }
+
+    /** Returns whether an entry is known to be on the disks of a quorum. */
+    boolean isDurable(Entry entry) {
+        return entry.version() <= outbox.durableVersion();
+    }
+
     void submit(Request request) {
         outbox.submit(request);
     }
@@ -296,6 +318,7 @@ final class ReplicaHost {
         background.close();
         outbox.refuseAll(Errno.EBUSY);
         writer.close();
+        journal.close();
     }
 
     // ---- failures of the store
@@ -342,6 +365,7 @@ final class ReplicaHost {
             case VOTE_AND_COMMIT -> {
                 mark.complete();
                 writer.write(tree, List.of(), List.of());
+                writer.hurry();
             }
             case ABSTAIN -> mark.mayHaveMissedChanges();
         }
@@ -524,6 +548,9 @@ final class ReplicaHost {
             // Other members may have applied it, so the outcome is unknown.
             case ReplicaEffect.Dropped(long count, var _) -> outbox.dropped(count, Errno.EBUSY);
             case ReplicaEffect.Replaced replaced -> {
+                if (temporaryFiles.replaced(replaced, replica.self().nodeId())) {
+                    var _ = writeJournal();
+                }
                 tree = replaced.after();
                 outbox.failUnacknowledged(Errno.EBUSY);
                 listeners.replaced();
@@ -560,14 +587,19 @@ final class ReplicaHost {
             listeners.applied(applied);
             store(applied.after(), applied.put(), applied.removed());
         }
+        boolean unstored = temporaryFiles.made(made);
         var request = made.own() ? outbox.delivered(made.count()) : null;
         if (request != null && request.made(applied)) {
-            if (request.isDurable()) {
-                outbox.awaitAcknowledgement(of.group(), request, applied.after().version());
-                // Concurrent writers share one commit.
-                of.group().whenSent(writer::hurry);
+            // The last message of a request has its strongest guarantee.
+            if (made.guarantee() != Guarantee.APPLIED) {
+                outbox.awaitAcknowledgement(of.group(), request, applied.after().version(), made.guarantee());
+            } else if (unstored) {
+                completeAfterJournal(request);
             } else {
                 answered.add(request);
+            }
+            if (made.guarantee() == Guarantee.STORED) {
+                of.group().whenSent(writer::hurry); // concurrent writers share one commit
             }
             var leftOver = request.leftOver();
             if (leftOver != null) {
@@ -575,6 +607,20 @@ final class ReplicaHost {
             }
         }
         recorders.made(applied, members.size() == 1, request);
+    }
+
+    private void completeAfterJournal(Request request) {
+        var _ = writeJournal().whenComplete((_, failure) -> {
+            if (failure == null) {
+                request.complete();
+            } else {
+                request.refuse(Errno.EIO, String.valueOf(failure.getMessage()));
+            }
+        });
+    }
+
+    private CompletableFuture<Void> writeJournal() {
+        return journal.write(() -> temporaryFiles.journal(outbox.durableVersion()));
     }
 
     private void store(Tree after, List<Entry> put, List<Entry> removed) {

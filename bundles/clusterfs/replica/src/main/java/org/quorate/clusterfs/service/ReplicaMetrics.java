@@ -53,11 +53,9 @@ final class ReplicaMetrics {
         deliveries.recordNanos(nanos);
     }
 
-    void committed(long nanos, boolean withFsync) {
+    void committed(long nanos) {
         commits.recordNanos(nanos);
-        if (withFsync) {
-            fsyncs.recordNanos(nanos);
-        }
+        fsyncs.recordNanos(nanos);
     }
 
     void waitedForLock(long nanos) {

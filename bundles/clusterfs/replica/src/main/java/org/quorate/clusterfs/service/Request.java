@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.commit.Acknowledgements;
+import org.quorate.clusterfs.replica.Guarantee;
 import org.quorate.clusterfs.tree.Applied;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
+import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.wire.Operation;
 import org.quorate.group.Urgency;
@@ -44,6 +45,8 @@ final class Request {
 
     /** Whether {@link #error} is a decision of all members that changed nothing. */
     private boolean rejected;
+
+    private boolean contentLost;
 
     /** Whether the caller was told that the change will never be applied. */
     private boolean withdrawn;
@@ -91,7 +94,7 @@ final class Request {
 
     /** Of the next message. */
     Urgency urgency() {
-        return isDurable() && sent == operations.size() - 1 ? Urgency.AWAITED : Urgency.LATER;
+        return !isImmediate() && sent == operations.size() - 1 ? Urgency.AWAITED : Urgency.LATER;
     }
 
     Operation next() {
@@ -135,11 +138,20 @@ final class Request {
         return rest;
     }
 
-    /** Returns whether the acknowledgement waits for the disk and the other members. */
-    boolean isDurable() {
-        return operations.size() != 1
-                || !(operations.getFirst() instanceof Operation.Make(var change))
-                || Acknowledgements.isDurable(change);
+    private boolean isImmediate() {
+        return operations.getLast() instanceof Operation.Make(var change) && Guarantee.isImmediate(change);
+    }
+
+    /** Returns the temporary file that the request renames, if any. */
+    Optional<String> renamedTemporary() {
+        return operations.getLast() instanceof Operation.Make(Change.Rename(var from, var _)) && Paths.isTemporary(from)
+                ? Optional.of(from)
+                : Optional.empty();
+    }
+
+    /** Notes whether the temporary file is deleted instead of renamed. */
+    synchronized void contentLost(boolean lost) {
+        contentLost = lost;
     }
 
     CompletableFuture<Long> future() {
@@ -221,10 +233,15 @@ final class Request {
     /** Tells the caller the answer. */
     void complete() {
         Errno result;
+        boolean lost;
         synchronized (this) {
             result = error;
+            lost = contentLost;
+            rejected |= lost;
         }
-        if (result == null) {
+        if (lost) {
+            refuse(Errno.EIO, Errors.CONTENT_LOST);
+        } else if (result == null) {
             if (future.complete(version) && metrics != null) {
                 metrics.ended(ReplicaMetrics.Result.OK);
             }

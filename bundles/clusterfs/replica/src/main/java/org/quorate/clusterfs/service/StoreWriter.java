@@ -16,7 +16,6 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.clusterfs.commit.Batch;
 import org.quorate.clusterfs.commit.CommitQueue;
-import org.quorate.clusterfs.commit.SyncPolicy;
 import org.quorate.clusterfs.replica.Checkpoint;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
@@ -27,8 +26,8 @@ import org.quorate.spi.store.TreeStore;
 import org.quorate.threads.Supervised;
 
 /**
- * The store thread. It commits the batches of a {@link CommitQueue}, syncs them as {@link SyncPolicy} decides, and reports the
- * checkpoints that are on disk. The next batch collects during a commit.
+ * The store thread. It commits the batches of a {@link CommitQueue} when they are due, and reports the checkpoints that are on disk.
+ * The next batch collects during a commit.
  *
  * <p>A batch that fails is kept and retried, together with later changes, until the store accepts it. Damage is not a failure:
  * the tree in memory is intact, so wrong rows are written again ({@link Scrub}), and a store that cannot be read is replaced.
@@ -53,23 +52,23 @@ final class StoreWriter {
 
     private final CommitQueue<Barrier> queue = new CommitQueue<>();
 
-    /** The thread checks the queue soon, so a change that is not urgent need not wake it. */
-    private boolean polling;
+    /** When the thread next takes a batch by itself. A change that can wait until then need not wake it. */
+    private long dueNanos = System.nanoTime();
 
+    private boolean scheduled;
     private boolean closing;
     private @Nullable StoreException damage;
 
     /** When the running commit began; null between commits. */
     private volatile @Nullable Long busySince;
 
-    /** The duration of the last commit that was synced. */
+    /** The duration of the last commit. */
     private volatile long lastSyncNanos;
 
     // ---- confined to the store thread
 
     private final Scrub scrub;
     private Tree stored;
-    private final SyncPolicy syncs = new SyncPolicy();
     private boolean broken;
     private long retryNanos;
 
@@ -147,7 +146,10 @@ final class StoreWriter {
     }
 
     private void wake() {
-        if (!polling || queue.isUrgent()) {
+        long due = System.nanoTime() + queue.delayNanos();
+        if (!scheduled || due - dueNanos < 0) {
+            scheduled = true;
+            dueNanos = due;
             work.signal();
         }
     }
@@ -157,7 +159,7 @@ final class StoreWriter {
         lock.lock();
         try {
             queue.barrier(barrier);
-            work.signal();
+            wake();
         } finally {
             lock.unlock();
         }
@@ -230,7 +232,7 @@ final class StoreWriter {
     }
 
     private void run() {
-        for (var batch = next(); !batch.isEmpty() || syncs.isPending() || !closing(); batch = next()) {
+        for (var batch = next(); !batch.isEmpty() || !closing(); batch = next()) {
             commit(batch);
             if (!broken && scrub.dueNanos() - System.nanoTime() <= 0) {
                 scrub();
@@ -272,7 +274,7 @@ final class StoreWriter {
                 stored = Objects.requireNonNullElse(later.tree(), stored);
             }
             more = failing.barrier() != null;
-            store(failing, true, true);
+            store(failing, true);
             pass(failing);
             failing.rows().clear();
         } while (more);
@@ -317,15 +319,18 @@ final class StoreWriter {
         }
     }
 
-    /** Returns the next batch. It is empty when an fsync or a scrub is due, and after closing. */
+    /** Returns the next batch when it is due. It is empty when a scrub is due, and after closing. */
     private Batch<Barrier> next() {
         lock.lock();
         try {
-            awaitRequest(); // changes come in bursts
-            if (queue.isEmpty() && awaitWork()) {
-                awaitRequest();
+            for (long left = nanosUntilDue(); left > 0 && !closing && damage == null; left = nanosUntilDue()) {
+                var _ = work.awaitNanos(left);
             }
-            return take();
+            var batch = queue.take();
+            // A deferred change usually follows a commit.
+            scheduled = !batch.isEmpty();
+            dueNanos = System.nanoTime() + queue.delayNanos();
+            return batch;
         } catch (InterruptedException e) {
             throw new AssertionError("the store thread is never interrupted", e);
         } finally {
@@ -333,54 +338,35 @@ final class StoreWriter {
         }
     }
 
-    /** Returns false if an fsync or a scrub is due first. */
-    private boolean awaitWork() throws InterruptedException {
-        while (queue.isEmpty() && !closing && damage == null) {
-            long scrubbed = scrub.dueNanos() - System.nanoTime();
-            if (work.awaitNanos(
-                            syncs.isPending() ? Math.min(syncs.nanosUntilDue(System.nanoTime()), scrubbed) : scrubbed)
-                    <= 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Waits until the batch is urgent or has been delayed for the maximum time. */
-    private void awaitRequest() throws InterruptedException {
-        polling = true;
-        long left = CommitQueue.MAX_DELAY_NANOS;
-        while (left > 0 && !closing && damage == null && !queue.isUrgent()) {
-            left = work.awaitNanos(left);
-        }
-        polling = false;
+    private long nanosUntilDue() {
+        long now = System.nanoTime();
+        return Math.min(scrub.dueNanos() - now, scheduled ? dueNanos - now : Long.MAX_VALUE);
     }
 
     private void commit(Batch<Barrier> batch) {
-        boolean sync = syncs.mustSync(batch, System.nanoTime());
         stored = Objects.requireNonNullElse(batch.tree(), stored);
         long began = System.nanoTime();
         busySince = began;
         try {
-            store(batch, batch.tree() != null, sync);
+            store(batch, batch.tree() != null);
             pass(batch);
         } catch (StoreException | IOException | RuntimeException e) {
             fail(Objects.toString(e.getMessage(), e.toString()));
         } finally {
             busySince = null;
         }
-        if (sync && batch.tree() != null) {
+        if (batch.tree() != null) {
             lastSyncNanos = System.nanoTime() - began;
         }
-        var durable = broken ? null : syncs.completed(batch);
-        if (durable != null) {
-            onDisk.accept(durable);
+        var checkpoint = batch.checkpoint();
+        if (checkpoint != null && !broken) {
+            onDisk.accept(checkpoint);
         }
     }
 
-    private void store(Batch<Barrier> batch, boolean changed, boolean sync) throws StoreException {
+    private void store(Batch<Barrier> batch, boolean changed) throws StoreException {
         var found = unrepaired != null ? unrepaired : takeDamage();
-        if (found == null && !changed && !(syncs.isPending() && sync)) {
+        if (found == null && !changed) {
             return;
         }
         try {
@@ -388,14 +374,9 @@ final class StoreWriter {
                 throw found;
             }
             long began = System.nanoTime();
-            store.commit(changes(batch), sync ? Durability.POWER : Durability.PROCESS);
-            metrics.committed(System.nanoTime() - began, sync);
-            if (sync) {
-                syncs.clear();
-                synced.accept(stored.version());
-            } else {
-                syncs.committed(System.nanoTime());
-            }
+            store.commit(changes(batch), Durability.POWER);
+            metrics.committed(System.nanoTime() - began);
+            synced.accept(stored.version());
         } catch (StoreException e) {
             replaceAfter(e);
         }
@@ -422,7 +403,6 @@ final class StoreWriter {
         unrepaired = e;
         store.replace(Rows.all(stored));
         unrepaired = null;
-        syncs.clear();
         synced.accept(stored.version());
         takeDamage(); // found in the replaced store
     }
@@ -458,7 +438,6 @@ final class StoreWriter {
     }
 
     private void fail(String message) {
-        syncs.clear();
         broken = true;
         failed.accept(message);
     }

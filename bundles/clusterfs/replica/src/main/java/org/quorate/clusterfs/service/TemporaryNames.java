@@ -1,6 +1,7 @@
 package org.quorate.clusterfs.service;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.quorate.clusterfs.tree.Paths;
 
 /**
  * Names for files that exist only while a replacement is on its way. They are in the directory of their target, so they
@@ -8,8 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * by it.
  */
 final class TemporaryNames {
-    private static final String PREFIX = ".put-";
-
     private final String own;
     private final AtomicLong last = new AtomicLong();
 
@@ -17,7 +16,7 @@ final class TemporaryNames {
     private volatile long abandoned;
 
     TemporaryNames(long startMillis) {
-        own = PREFIX + Long.toHexString(startMillis) + "-";
+        own = Paths.REPLACEMENT + Long.toHexString(startMillis) + "-";
     }
 
     String beside(String path) {
@@ -26,7 +25,7 @@ final class TemporaryNames {
 
     /** Whether this process or another made it. */
     static boolean isTemporary(String name) {
-        return name.startsWith(PREFIX);
+        return name.startsWith(Paths.REPLACEMENT);
     }
 
     /** Declares all names so far unused: their requests were refused. */

@@ -112,6 +112,11 @@ public final class VersionMark {
         return lineage;
     }
 
+    /** Returns the node's state directory. */
+    Path directory() {
+        return Objects.requireNonNull(path.getParent());
+    }
+
     /** What was stored in the lives of this node before this one; 0 if nothing. */
     long version() {
         return version;

@@ -1,11 +1,15 @@
 package org.quorate.clusterfs.tree;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.tree.TemporaryPaths;
 
 /** What follows from a path alone. */
 public final class Paths {
     /** The cluster's configuration. A tree without it may belong to no cluster. */
     public static final String CONFIGURATION = "corosync.conf";
+
+    /** Begins the name of a file that replaces another. */
+    public static final String REPLACEMENT = ".put-";
 
     private static final String LOCKS = "priv/lock/";
     private static final String NODES = "nodes/";
@@ -23,6 +27,16 @@ public final class Paths {
     /** Returns whether the path is at any depth below {@code priv/lock}: pmxcfs's test for rename and unlock. */
     public static boolean isBelowLocks(String path) {
         return path.length() > LOCKS.length() && path.startsWith(LOCKS);
+    }
+
+    /** Returns whether the path has a temporary name: {@code NAME.tmp.PID} as Proxmox VE uses it, or that of a node's own replacement. */
+    public static boolean isTemporary(String path) {
+        return TemporaryPaths.contains(path) || isReplacement(path);
+    }
+
+    /** Returns whether the path is that of a file which a node creates, fills and renames within one request. */
+    public static boolean isReplacement(String path) {
+        return path.startsWith(REPLACEMENT, path.lastIndexOf('/') + 1);
     }
 
     /** Whether only root may read what is there: {@code priv} and {@code nodes/NODE/priv}, and all below them. */

@@ -3,10 +3,11 @@ package org.quorate.clusterfs.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.clusterfs.replica.Guarantee;
 
 class AcknowledgementsTest {
     private final Acknowledgements<String> acknowledgements = new Acknowledgements<>();
-    private final Acknowledgements.Pending<String> write = acknowledgements.applied("write", 7);
+    private final Acknowledgements.Pending<String> write = acknowledgements.applied("write", 7, Guarantee.STORED);
 
     @Test
     void aDurableChangeWaitsForTheMembers() {
@@ -25,6 +26,16 @@ class AcknowledgementsTest {
     }
 
     @Test
+    void aReleaseWaitsForTheMembersButNotForAnEarlierWrite() {
+        var release = acknowledgements.applied("release", 8, Guarantee.RECEIVED);
+        acknowledgements.received(write);
+        assertThat(acknowledgements.decide(true, 6).acknowledged()).isEmpty();
+        acknowledgements.received(release);
+        assertThat(acknowledgements.decide(true, 6).acknowledged()).containsExactly("release");
+        assertThat(acknowledgements.oldest()).contains("write");
+    }
+
+    @Test
     void aChangeFailsWithoutQuorum() {
         acknowledgements.received(write);
         assertThat(acknowledgements.decide(false, 0).inquorate()).containsExactly("write");
@@ -40,7 +51,7 @@ class AcknowledgementsTest {
 
     @Test
     void aChangeThatTimedOutIsForgotten() {
-        acknowledgements.applied("later", 8);
+        acknowledgements.applied("later", 8, Guarantee.STORED);
         acknowledgements.forget("write"::equals);
         assertThat(acknowledgements.oldest()).contains("later");
     }

@@ -5,47 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.clusterfs.replica.Checkpoint;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Tree;
 
 class CommitQueueTest {
     private static final Checkpoint LATER = new Checkpoint(1, 1, false);
 
     private final CommitQueue<String> queue = new CommitQueue<>();
-    private final SyncPolicy syncs = new SyncPolicy();
 
     private void change() {
         queue.add(Tree.empty(), List.of(), List.of());
     }
 
     @Test
-    void aChangeOfAnotherNodeIsDelayedAndSyncedWhenDue() {
+    void aChangeIsDeferredUntilACheckpointOrAWriterNeedsIt() {
         change();
-        assertThat(queue.isUrgent()).isFalse();
-        var batch = queue.take();
-        assertThat(syncs.mustSync(batch, 0)).isFalse();
-        syncs.committed(0);
-        syncs.committed(SyncPolicy.MAX_UNSYNCED_NANOS - 1);
-        assertThat(syncs.mustSync(batch, SyncPolicy.MAX_UNSYNCED_NANOS - 1)).isFalse();
-        assertThat(syncs.mustSync(batch, SyncPolicy.MAX_UNSYNCED_NANOS)).isTrue();
-    }
-
-    @Test
-    void anAwaitedChangeIsSyncedAtOnce() {
-        change();
-        queue.hurry();
-        assertThat(queue.isUrgent()).isTrue();
-        assertThat(syncs.mustSync(queue.take(), 0)).isTrue();
-    }
-
-    @Test
-    void aCheckpointIsReportedOnceAfterTheSync() {
-        change();
+        assertThat(queue.delayNanos()).isEqualTo(CommitQueue.MAX_DEFERRAL_NANOS);
         queue.mark(LATER);
-        syncs.committed(0);
-        assertThat(syncs.completed(queue.take())).isNull();
-        syncs.clear();
-        assertThat(syncs.completed(queue.take())).isEqualTo(LATER);
-        assertThat(syncs.completed(queue.take())).isNull();
+        assertThat(queue.delayNanos()).isEqualTo(CommitQueue.MAX_DELAY_NANOS);
+        queue.hurry();
+        assertThat(queue.delayNanos()).isZero();
+        assertThat(queue.take().checkpoint()).isEqualTo(LATER);
+        assertThat(queue.take().checkpoint()).isNull();
+    }
+
+    @Test
+    void onlyTheLastPieceOfAFileCountsTowardsTheSizeOfABatch() {
+        var tree = Tree.empty().apply(new Change.Create("f"), 1, 0).after();
+        for (int offset = 0; offset < Tree.MAX_FILE_BYTES; offset += 8192) {
+            var applied = tree.apply(new Change.Write("f", offset, new byte[8192]), 1, 0);
+            tree = applied.after();
+            queue.add(tree, applied.put(), applied.removed());
+        }
+        assertThat(queue.delayNanos()).isEqualTo(CommitQueue.MAX_DEFERRAL_NANOS);
+        assertThat(queue.take().rows()).hasSize(1);
     }
 
     @Test
@@ -53,10 +46,10 @@ class CommitQueueTest {
         change();
         queue.barrier("lineage");
         queue.mark(LATER);
+        assertThat(queue.delayNanos()).isZero();
         var first = queue.take();
         assertThat(first.barrier()).isEqualTo("lineage");
         assertThat(first.checkpoint()).isNull();
-        assertThat(syncs.mustSync(first, 0)).isTrue();
         assertThat(queue.take().checkpoint()).isEqualTo(LATER);
         assertThat(queue.isEmpty()).isTrue();
     }

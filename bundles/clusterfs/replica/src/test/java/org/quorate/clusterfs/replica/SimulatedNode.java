@@ -19,6 +19,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Guests;
 import org.quorate.clusterfs.tree.MalformedException;
+import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.clusterfs.wire.Ancestry;
@@ -156,7 +157,12 @@ final class SimulatedNode {
             var resumed = Lineage.resume(lineage == null ? null : LineageCodec.decode(lineage), reached, tree);
             return new Replica(
                     tree,
-                    new Replica.Setup(resumed, original || standalone, this::beforeUnacknowledged, new Configuration()),
+                    new Replica.Setup(
+                            resumed,
+                            original || standalone,
+                            this::beforeUnacknowledged,
+                            this::pendingRenames,
+                            new Configuration()),
                     group.policy,
                     now());
         } catch (MalformedException e) {
@@ -349,7 +355,7 @@ final class SimulatedNode {
                 receivers.forEach(receiver -> group.reply(this, receiver, Bytes.join(FrameCodec.encode(frame))));
             case ReplicaEffect.Submit(var operation) ->
                 outbox.add(Bytes.join(OperationCodec.encode(operation, now().seconds(), ++count)));
-            case ReplicaEffect.Made(boolean own, long made, var applied) -> {
+            case ReplicaEffect.Made(boolean own, long made, var _, var applied, var guarantee) -> {
                 written = applied.after();
                 group.log.add(this + " made " + applied.put() + " " + applied.error());
                 var request = own ? pending.remove(made) : null;
@@ -357,7 +363,11 @@ final class SimulatedNode {
                     request.error = applied.error();
                     request.version = written.version();
                     request.before = applied.before();
-                    uncommitted.add(request);
+                    if (guarantee == Guarantee.STORED) {
+                        uncommitted.add(request);
+                    } else {
+                        request.end(request.error);
+                    }
                 }
             }
             case ReplicaEffect.Dropped(long dropped, var error) -> {
@@ -468,6 +478,13 @@ final class SimulatedNode {
         return beforeUnacknowledged != null || uncommitted.isEmpty()
                 ? beforeUnacknowledged
                 : uncommitted.getFirst().before;
+    }
+
+    private List<String> pendingRenames() {
+        return pending.values().stream()
+                .map(request -> request.change instanceof Change.Rename rename ? rename.from() : "")
+                .filter(Paths::isTemporary)
+                .toList();
     }
 
     private final class Configuration implements Identity {

@@ -59,7 +59,7 @@ final class FakeStore implements TreeStore {
         failing = Set.of(Durability.values());
     }
 
-    /** From now on those fail that are to be forced. */
+    /** From now on the fsync of a commit fails, after its rows are written. */
     void failToForce() {
         failing = Set.of(Durability.POWER);
     }
@@ -81,6 +81,9 @@ final class FakeStore implements TreeStore {
         try {
             checkDamage();
             if (failing.contains(durability)) {
+                if (!failing.contains(Durability.PROCESS)) {
+                    apply(batch, Durability.PROCESS);
+                }
                 throw new StoreException("config.db: cannot be written (SQLITE_FULL): the disk is full");
             }
             apply(batch, durability);

@@ -28,6 +28,7 @@ import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.tree.ClusterLock;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TemporaryPaths;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeError;
@@ -332,6 +333,14 @@ public class MemoryTree implements ClusterTree {
     @Override
     public CompletableFuture<Long> sync() {
         return submit("sync", Optional.empty());
+    }
+
+    /** As on a node, only an existing temporary file needs a {@link #sync}. */
+    @Override
+    public CompletableFuture<Long> fsync(String path) {
+        return TemporaryPaths.contains(path) && has(path)
+                ? sync()
+                : CompletableFuture.completedFuture(status().version());
     }
 
     private Optional<Errno> checkPath(String path) {

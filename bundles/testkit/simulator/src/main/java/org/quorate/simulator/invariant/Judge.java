@@ -43,6 +43,7 @@ public final class Judge {
     private final MinorityWritesAreMerged merges;
     private final DeletionsLast deletions;
     private final ReleasesLast releases;
+    private final WholeFiles files = new WholeFiles(this);
     private final boolean liars;
 
     /** Whether a minority may have written without the others' changes. Only then are I5 and I9 limited to majorities. */
@@ -228,6 +229,7 @@ public final class Judge {
                 guests.made(node, made.applied());
                 versions.made(node, made.applied());
                 releases.made(node, made);
+                files.made(node, made);
                 if (made.own()) {
                     deletions.made(made.applied());
                 }
@@ -353,6 +355,16 @@ public final class Judge {
         } else {
             lock.acquiredWithoutMajority(node);
         }
+    }
+
+    /** Returns whether the renewal of a lock excludes all other nodes. */
+    public boolean renewalCounts() {
+        return !diverged;
+    }
+
+    /** A writer is about to rename a temporary file to which it has written this content. */
+    public void publishes(String temporary, byte[] content) {
+        files.publishes(temporary, content);
     }
 
     /** A node's disk is not what it was. */

@@ -41,9 +41,11 @@ final class OldCopiesDoNotVote {
     void votes(SimulatedNode node) {
         var replica = node.tree().replica();
         boolean hasTree = replica != null && (replica.mode() == Mode.SYNCED || replica.mode() == Mode.BEHIND);
-        if (!hasTree || !hasCaughtUp(node)) {
+        if (replica == null || !hasTree || !hasCaughtUp(node)) {
             throw judge.violated(Invariant.I21, node + " voted before catching up");
         }
+        // If it has caught up with a lower version, all databases with the higher one are lost.
+        reached[node.index()] = Math.min(reached[node.index()], replica.tree().version());
         old[node.index()] = false;
     }
 

@@ -40,6 +40,7 @@ public final class Client {
     private final Chance writes;
     private final Chance messages;
     private final Map<SimulatedNode, Long> holders = new HashMap<>();
+    private final FileUpdates updates;
     private int created;
     private int revocable;
     private int lastAcknowledged = -1;
@@ -51,6 +52,7 @@ public final class Client {
         this.world = world;
         this.writes = world.chance(3);
         this.messages = world.chance(4);
+        this.updates = new FileUpdates(world);
     }
 
     /** Begins. */
@@ -62,6 +64,7 @@ public final class Client {
     /** Begins only the changes of files and locks. */
     public void beginWrites() {
         next(WRITES);
+        updates.begin();
     }
 
     private void next(int what) {
@@ -75,6 +78,7 @@ public final class Client {
     /** Nobody wants anything any more. */
     public void end() {
         ended = true;
+        updates.end();
     }
 
     /** Somebody does something. */
@@ -242,13 +246,16 @@ public final class Client {
         } else if (tree.find("priv/lock") == null) {
             process.ask(new Change.Mkdir("priv/lock"), -1);
         } else if (isHolder(node)) {
+            var lock = tree.find(LOCK);
+            // A merge or an expiry may have given it to another node.
+            boolean own = lock != null && lock.writer() == node.id();
             if (writes.oneIn(3)) {
                 holders.remove(node);
-                var lock = tree.find(LOCK);
-                if (lock != null
-                        && lock.writer() == node.id()) { // a merge or an expiry may have given it to another node
+                if (lock != null && own) {
                     process.ask(new Change.Unlock(lock.checksum(), LOCK), -1);
                 }
+            } else if (lock != null && own) {
+                process.ask(new Change.SetTime(LOCK, lock.mtimeSeconds()), -1);
             }
         } else {
             process.ask(new Change.Mkdir(LOCK), -1);
@@ -276,10 +283,16 @@ public final class Client {
             holders.put(node, request.askedNanos() + HOLDS_NANOS);
             world.judge().acquired(node, request);
         }
+        if (request.change() instanceof Change.SetTime(var path, int _)
+                && path.equals(LOCK)
+                && world.judge().renewalCounts()) {
+            holders.replace(node, request.askedNanos() + HOLDS_NANOS);
+        }
     }
 
     /** The process of the node is gone, and what it held with it. */
     public void died(SimulatedNode node) {
         holders.remove(node);
+        updates.died(node);
     }
 }

@@ -28,6 +28,10 @@ public final class Disk {
     /** Rows that were changed and not forced, as they were. */
     private final Map<Long, Optional<Entry>> unforced = new LinkedHashMap<>();
 
+    /** The journal of temporary files, which is never synced. */
+    private Map<Integer, Long> journal = Map.of();
+
+    private int boots;
     private boolean full;
     private boolean slow;
 
@@ -64,6 +68,19 @@ public final class Disk {
     /** Replaces the stored lineage atomically and durably. */
     void save(Lineage next) {
         lineage = next;
+    }
+
+    Map<Integer, Long> journal() {
+        return journal;
+    }
+
+    void journal(Map<Integer, Long> next) {
+        journal = next;
+    }
+
+    /** Returns how often the machine has lost power or was restored from an image. Its programs end then. */
+    int boots() {
+        return boots;
     }
 
     String configuration() {
@@ -155,6 +172,8 @@ public final class Disk {
 
     /** What was not forced is as it was before. */
     public void losePower() {
+        boots++;
+        journal = Map.of();
         unforced.forEach(
                 (inode, before) -> before.ifPresentOrElse(row -> rows.put(inode, row), () -> rows.remove(inode)));
         unforced.clear();
@@ -200,6 +219,8 @@ public final class Disk {
     /** Replaces everything with an image, the node's state and configuration included. */
     public void restoreAll(Disk image) {
         restore(image.copy());
+        boots++;
+        journal = Map.of();
         ringSequence = image.ringSequence;
         reached = image.reached;
         lineage = image.lineage;

@@ -32,7 +32,8 @@ public final class LocalMode {
     private LocalMode(SimulatedNode node, Tree tree) {
         this.node = node;
         var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
-        this.replica = new Replica(tree, new Replica.Setup(lineage, false, () -> null, node::toString), now());
+        this.replica =
+                new Replica(tree, new Replica.Setup(lineage, false, () -> null, List::of, node::toString), now());
     }
 
     /** Makes checked writes on a stopped node. Returns false, without writing, if its store is damaged or cannot be written. */
@@ -79,7 +80,8 @@ public final class LocalMode {
             if (effect instanceof ReplicaEffect.Save(var lineage)) {
                 force();
                 disk.save(lineage);
-            } else if (effect instanceof ReplicaEffect.Made(var _, var _, var applied)) {
+            } else if (effect instanceof ReplicaEffect.Made made) {
+                var applied = made.applied();
                 var put = applied.put().stream().collect(Collectors.toMap(Entry::inode, Optional::of));
                 disk.commit(put, applied.after().versionRow());
                 force();

@@ -3,8 +3,8 @@ package org.quorate.simulator.node;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.clusterfs.commit.Acknowledgements;
-import org.quorate.clusterfs.tree.Applied;
+import org.quorate.clusterfs.replica.Guarantee;
+import org.quorate.clusterfs.replica.ReplicaEffect;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Tree;
@@ -27,6 +27,7 @@ public final class Request {
     private @Nullable Tree before;
 
     private boolean confirmedMajority;
+    private Guarantee guarantee = Guarantee.APPLIED;
 
     /**
      * Asked for now.
@@ -68,9 +69,9 @@ public final class Request {
         return askedNanos;
     }
 
-    /** Whether its answer says that it survives a loss of power: all but an empty file do. */
+    /** Returns whether the applied change survives a loss of power once it is acknowledged. */
     public boolean isForced() {
-        return Acknowledgements.isDurable(change);
+        return guarantee == Guarantee.STORED;
     }
 
     /** Whether nobody waits any more. */
@@ -103,10 +104,12 @@ public final class Request {
         return confirmedMajority;
     }
 
-    void made(Applied applied, boolean confirmedMajority) {
+    void made(ReplicaEffect.Made made, boolean confirmedMajority) {
+        var applied = made.applied();
+        guarantee = made.guarantee();
         this.confirmedMajority = confirmedMajority;
         before = applied.before();
-        error = applied.error();
+        error = made.change().getClass() == change.getClass() ? applied.error() : Errno.EIO; // deleted, not renamed
         version = applied.after().version();
         inOrder = after < 0 || applied.before().find(Client.path(after)) != null;
     }

@@ -22,8 +22,6 @@ final class Slot {
     static final int REPLICA_VERIFY = 15;
     /** Rows that nobody waits for have waited long enough. */
     static final int WRITE = 16;
-    /** Rows that are committed have been unforced long enough. */
-    static final int FORCE = 17;
     /** The node starts. */
     static final int START = 18;
 
@@ -46,6 +44,6 @@ final class Slot {
 
     /** Returns whether a slot stands for an operation of the disk. */
     static boolean isOfDisk(int slot) {
-        return slot == COMMIT || slot == FORCE || slot == RESERVE;
+        return slot == COMMIT || slot == RESERVE;
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.simulator.node;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,14 @@ import org.quorate.clusterfs.commit.Acknowledgements;
 import org.quorate.clusterfs.commit.Acknowledgements.Pending;
 import org.quorate.clusterfs.commit.Batch;
 import org.quorate.clusterfs.commit.CommitQueue;
-import org.quorate.clusterfs.commit.SyncPolicy;
+import org.quorate.clusterfs.commit.TemporaryFiles;
 import org.quorate.clusterfs.commit.WriteGate;
 import org.quorate.clusterfs.merge.Lineage;
 import org.quorate.clusterfs.merge.Merge;
 import org.quorate.clusterfs.merge.Replay;
 import org.quorate.clusterfs.replica.Absence;
 import org.quorate.clusterfs.replica.Checkpoint;
+import org.quorate.clusterfs.replica.Guarantee;
 import org.quorate.clusterfs.replica.Member;
 import org.quorate.clusterfs.replica.Mode;
 import org.quorate.clusterfs.replica.Moment;
@@ -34,6 +36,7 @@ import org.quorate.clusterfs.replica.VotingRight;
 import org.quorate.clusterfs.tree.DamagedTreeException;
 import org.quorate.clusterfs.tree.Errno;
 import org.quorate.clusterfs.tree.Guests;
+import org.quorate.clusterfs.tree.Paths;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.TreeLoader;
 import org.quorate.clusterfs.wire.FrameCodec;
@@ -47,7 +50,7 @@ import org.quorate.totem.cpg.CpgProcess;
 
 /**
  * Hosts the cluster file system on a simulated node. It supplies time, network and disk to the cores that a real node runs: {@link
- * Replica}, {@link WriteGate}, {@link Acknowledgements}, {@link CommitQueue} and {@link SyncPolicy}.
+ * Replica}, {@link WriteGate}, {@link Acknowledgements}, {@link CommitQueue} and {@link TemporaryFiles}.
  */
 public final class TreeProcess implements CpgListener {
     private static final String GROUP = "pve_dcdb_v1\0";
@@ -66,8 +69,12 @@ public final class TreeProcess implements CpgListener {
     private final Acknowledgements<Request> acknowledgements = new Acknowledgements<>();
     private final long[] tokens = new long[ReplicaTimer.values().length];
     private final CommitQueue<Lineage> queue = new CommitQueue<>();
-    private final SyncPolicy syncs = new SyncPolicy();
     private final WriteGate gate = new WriteGate();
+
+    private TemporaryFiles temporaryFiles = new TemporaryFiles(Map.of(), Tree.empty());
+
+    /** When the next batch is due, while {@link Slot#WRITE} is armed. */
+    private long dueNanos;
 
     private boolean tracksChanges;
     private boolean established;
@@ -104,7 +111,8 @@ public final class TreeProcess implements CpgListener {
             var lineage = Lineage.resume(node.disk().lineage(), node.disk().reached(), tree);
             replica = new Replica(
                     tree,
-                    new Replica.Setup(lineage, false, this::beforeUnacknowledged, new NodeNames(node)),
+                    new Replica.Setup(
+                            lineage, false, this::beforeUnacknowledged, this::pendingRenames, new NodeNames(node)),
                     snapshotPolicy(),
                     now());
             node.world().judge().loaded(node, tree);
@@ -114,6 +122,8 @@ public final class TreeProcess implements CpgListener {
             node.world().judge().refusedStore(node);
         }
         votingRight = new VotingRight(node.disk().reached(), tree.version());
+        temporaryFiles = new TemporaryFiles(node.disk().journal(), tree);
+        writeJournal();
         return node.disk().reached() == 0;
     }
 
@@ -124,6 +134,19 @@ public final class TreeProcess implements CpgListener {
 
     private @Nullable Tree beforeUnacknowledged() {
         return acknowledgements.oldest().map(Request::before).orElse(null);
+    }
+
+    private Collection<String> pendingRenames() {
+        return pending.values().stream()
+                .map(request -> request.change() instanceof org.quorate.clusterfs.tree.Change.Rename rename
+                        ? rename.from()
+                        : "")
+                .filter(Paths::isTemporary)
+                .toList();
+    }
+
+    private void writeJournal() {
+        node.disk().journal(temporaryFiles.journal(replica == null ? 0 : replica.durableVersion()));
     }
 
     /** Returns whether the node has been in a confirmed majority, so that it confirms one without absent nodes. */
@@ -258,7 +281,6 @@ public final class TreeProcess implements CpgListener {
             case Slot.APPLY -> apply();
             case Slot.COMMIT -> written();
             case Slot.WRITE -> beginToWrite();
-            case Slot.FORCE -> syncDue();
             case Slot.REJOIN -> join();
             case Slot.COMPANY -> memberTimeout();
             case Slot.REPLICA_SYNC -> timer(ReplicaTimer.SYNC);
@@ -314,6 +336,7 @@ public final class TreeProcess implements CpgListener {
         }
         if (step == VotingRight.Step.VOTE_AND_COMMIT) {
             queue.add(core.tree(), List.of(), List.of());
+            queue.hurry();
             write();
         }
     }
@@ -360,6 +383,9 @@ public final class TreeProcess implements CpgListener {
                 }
             }
             case ReplicaEffect.Replaced replaced -> {
+                if (temporaryFiles.replaced(replaced, node.id())) {
+                    writeJournal();
+                }
                 failUnacknowledged();
                 node.world().judge().replaced(node, replaced);
                 node.observer().replaced(replaced.before(), replaced.after());
@@ -443,15 +469,20 @@ public final class TreeProcess implements CpgListener {
         if (applied.isChange()) {
             queue.add(applied.after(), applied.put(), applied.removed());
         }
+        if (temporaryFiles.made(made)) {
+            writeJournal();
+        }
         var request = made.own() ? pending.remove(made.count()) : null;
         if (request != null) {
-            request.made(applied, hasConfirmedMajority());
-            if (request.isForced()) {
-                var durable = acknowledgements.applied(request, applied.after().version());
-                node.awaitHolders(place, () -> later(() -> received(durable)));
-                queue.hurry();
-            } else {
+            request.made(made, hasConfirmedMajority());
+            if (made.guarantee() == Guarantee.APPLIED) {
                 acknowledge(request);
+            } else {
+                var waiting = acknowledgements.applied(request, applied.after().version(), made.guarantee());
+                node.awaitHolders(place, () -> later(() -> received(waiting)));
+            }
+            if (made.guarantee() == Guarantee.STORED) {
+                queue.hurry();
             }
         }
         write();
@@ -590,9 +621,11 @@ public final class TreeProcess implements CpgListener {
 
     private void send(Request request) {
         long number = ++count;
-        var parts = OperationCodec.encode(new Operation.Make(request.change()), node.seconds(), number);
+        var change = temporaryFiles.checked(request.change());
+        var parts = OperationCodec.encode(new Operation.Make(change), node.seconds(), number);
         if (node.submit(
-                Cpg.encode(node.id(), GROUP, node.pid(), parts), request.isForced() ? Sequel.ANSWER : Sequel.MESSAGE)) {
+                Cpg.encode(node.id(), GROUP, node.pid(), parts),
+                Guarantee.isImmediate(change) ? Sequel.MESSAGE : Sequel.ANSWER)) {
             pending.put(number, request);
         } else {
             request.answer(Errno.EBUSY, node.now());
@@ -626,10 +659,12 @@ public final class TreeProcess implements CpgListener {
         if (writing != null || queue.isEmpty() || broken) {
             return;
         }
-        if (queue.isUrgent()) {
+        long delay = queue.delayNanos();
+        if (delay == 0) {
             beginToWrite();
-        } else if (!node.isArmed(Slot.WRITE)) {
-            node.armIn(Slot.WRITE, CommitQueue.MAX_DELAY_NANOS);
+        } else if (!node.isArmed(Slot.WRITE) || node.now() + delay < dueNanos) {
+            dueNanos = node.now() + delay;
+            node.armIn(Slot.WRITE, delay);
         }
     }
 
@@ -657,16 +692,10 @@ public final class TreeProcess implements CpgListener {
         }
         writing = null;
         var tree = batch.tree();
-        boolean sync = syncs.mustSync(batch, node.now()) || broken;
         if (tree != null) {
             node.disk().commit(batch.rows(), tree.versionRow());
-            syncs.committed(node.now());
         }
-        if (sync) {
-            force();
-        } else {
-            node.armIn(Slot.FORCE, Math.max(0, syncs.nanosUntilDue(node.now())));
-        }
+        force();
         if (broken) {
             storeRecovered();
         }
@@ -674,7 +703,7 @@ public final class TreeProcess implements CpgListener {
         if (lineage != null) {
             node.disk().save(lineage);
         }
-        report(syncs.completed(batch));
+        report(batch.checkpoint());
         write();
     }
 
@@ -684,15 +713,7 @@ public final class TreeProcess implements CpgListener {
         }
     }
 
-    /** An empty batch syncs the earlier commits. */
-    private void syncDue() {
-        queue.hurry();
-        write();
-    }
-
     private void force() {
-        node.disarm(Slot.FORCE);
-        syncs.clear();
         if (!node.disk().isForced()) {
             var forced = node.disk().force();
             node.world().judge().forced(node, forced.put());

@@ -31,8 +31,8 @@ enum Mutant {
     A_MAJORITY_IS_NEVER_CONFIRMED(Edit.answer("clusterfs.replica.Confirmation", "add", "allMatch", 0)),
     WHO_IS_SYNCED_DOES_NOT_WAIT_FOR_THE_OTHERS(
             Edit.answer("clusterfs.replica.Synchronization", "decide", "containsAll", 1)),
-    ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED(Edit.body(
-            "clusterfs.commit.SyncPolicy", "mustSync", code -> code.iconst_0().ireturn())),
+    NO_CHANGE_WAITS_FOR_A_DISK(Edit.answer("clusterfs.replica.Guarantee", "of", "releasesOrRenews", 1)),
+    INCOMPLETE_FILES_ARE_RENAMED(Edit.answer("clusterfs.commit.TemporaryFiles", "checked", "isIncomplete", 0)),
     WRITES_ARE_ACKNOWLEDGED_BEFORE_A_QUORUM_STORES_THEM(Edit.body(
             "clusterfs.replica.Durability",
             "storedSafely",

@@ -37,7 +37,6 @@ class MutantTest {
             case MESSAGES_OF_OTHER_RINGS_ARE_TAKEN -> 3;
             case LEAVES_OF_PROCESSES_ARE_LOST -> 20;
             case STALE_JOINS_ARE_ACCEPTED -> 22;
-            case ACKNOWLEDGED_WRITES_ARE_NOT_SYNCED -> 10;
             case TOKENS_OF_STRANGERS_ARE_TAKEN -> 10;
             case NOBODY_NEEDS_TO_AGREE -> 5;
             case MINORITIES_DO_NOT_TRACK_THEIR_CHANGES -> 13;
