@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param roundTripNanos median round-trip time under low load, in nanoseconds; 0 if there was no round trip
  * @param worstNanos the longest of those round-trip times, in nanoseconds
  * @param jitterNanos 95th percentile of the round-trip time minus the median, in nanoseconds
- * @param pathBytes size of the largest packet known to arrive, including IP headers
+ * @param pathBytes size of the largest packet that arrives, including IP headers; 0 if unknown
  * @param multicastLoss fraction of multicast packets lost, from 0 to 1; empty if none were sent
  * @param duplicated number of duplicate packets
  * @param reordered number of packets that arrived out of order

@@ -1,34 +1,41 @@
 package org.quorate.netcheck.probe;
 
 /**
- * Looks for the largest packet that arrives, headers of IP included, by halving what is left. Each size is tried three
- * times; a report that comes late raises what is known all the same.
+ * Finds the path MTU, including IP headers, by bisection. Each size is tried three times.
+ *
+ * <p>There is no timeout, because either node may stall. A size is too large only if the peer has received a later
+ * packet but none of the tries. If a try arrives after that, the search continues above it.
  */
 final class PathSize {
-    /** What each host takes (RFC 791), the least that is tried. */
-    private static final int LEAST_BYTES = 576;
+    /** The smallest size that is tried. Every host accepts it (RFC 791). */
+    private static final int MIN_BYTES = 576;
 
     private static final int TRIES = 3;
 
-    /** Turns to wait after the last try, for the report. */
-    private static final int TIMEOUT_TURNS = 5;
+    /** A packet that is sent within this time after a try may overtake it. */
+    private static final long REORDER_NANOS = 50_000_000;
+
+    /** The largest size that the local system may accept. */
+    private int ceiling;
 
     private int known;
     private int low;
     private int high;
 
-    /** The whole first, as it is what arrives nearly always. */
+    /** Starts at the interface's MTU, which is nearly always the result. */
     private int trying;
 
-    private int turn;
+    private int tries;
+    private long lastTryNanos;
 
     PathSize(int interfaceBytes) {
-        low = Math.min(LEAST_BYTES, interfaceBytes) - 1;
+        ceiling = interfaceBytes;
+        low = Math.min(MIN_BYTES, interfaceBytes) - 1;
         high = interfaceBytes;
         trying = high;
     }
 
-    /** The largest that is known to arrive; 0 if none is. */
+    /** Returns the largest size that is known to arrive, or 0. It is only a lower bound until {@link #found}. */
     int known() {
         return known;
     }
@@ -37,40 +44,47 @@ final class PathSize {
         return low >= high;
     }
 
-    /** What is to be sent now; 0: nothing. */
-    int next() {
-        if (turn >= TRIES + TIMEOUT_TURNS) {
+    /** Returns the size to send now, or 0 for none. */
+    int next(long nowNanos) {
+        if (found() || tries == TRIES) {
+            return 0;
+        }
+        tries++;
+        lastTryNanos = nowNanos;
+        return trying;
+    }
+
+    /**
+     * Processes a report of the peer.
+     *
+     * @param largestBytes the largest packet that the peer has received
+     * @param echoNanos the send time of the latest packet that the peer has received, by the local clock
+     */
+    void reported(int largestBytes, long echoNanos) {
+        known = Math.max(known, largestBytes);
+        if (largestBytes > low) {
+            low = largestBytes;
+            if (low > high) {
+                high = ceiling;
+            }
+            halve();
+        } else if (tries == TRIES && echoNanos - lastTryNanos >= REORDER_NANOS) {
             high = trying - 1;
             halve();
         }
-        if (found()) {
-            return 0;
+    }
+
+    /** Records that the local system refuses to send this size. */
+    void refused(int bytes) {
+        if (bytes <= high && bytes > low) {
+            ceiling = bytes - 1;
+            high = ceiling;
+            halve();
         }
-        return turn++ < TRIES ? trying : 0;
     }
 
     private void halve() {
         trying = (low + high + 1) / 2;
-        turn = 0;
-    }
-
-    /** The other node has had one of that size. */
-    void arrived(int bytes) {
-        if (bytes > known) {
-            known = bytes;
-        }
-        if (bytes > low) {
-            low = bytes;
-            high = Math.max(high, low);
-            halve();
-        }
-    }
-
-    /** This machine does not send one of that size. */
-    void refused(int bytes) {
-        if (bytes <= high && bytes > low) {
-            high = bytes - 1;
-            halve();
-        }
+        tries = 0;
     }
 }

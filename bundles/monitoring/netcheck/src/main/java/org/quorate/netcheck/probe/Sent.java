@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
  * @param fast packets of the rate test
  * @param lengthy packets of the long test
  * @param group packets to the multicast group
- * @param pathBytes size of the largest packet that the other has had
+ * @param pathBytes the path MTU; 0 until its search has finished
  * @param interfaceBytes size of the largest packet that its own interface takes
  * @param refused how often its own system did not let a packet out
  * @param lateMicros nineteen of twenty packets are sent at most that long after their time: its own doing, not the network's

@@ -12,8 +12,8 @@ public final class Session {
 
     private static final long SLOW_NANOS = 10_000_000;
 
-    /** Of the search for the path's size, if it is not found with the slow packets. */
-    private static final int MOST_SLOW_TURNS = 2 * SLOW_COUNT;
+    /** The search for the path MTU is abandoned after this many turns (3 s) in which the peer confirms no packet. */
+    private static final int MAX_UNCONFIRMED_TURNS = 300;
 
     static final int GROUP_EVERY = 5;
     private static final int SIZED_EVERY = 2;
@@ -63,6 +63,7 @@ public final class Session {
     private String name;
     private Phase phase = Phase.GREETING;
     private int turn;
+    private int unconfirmedTurns;
     private int sequence;
     private long dueNanos;
     private long deadlineNanos;
@@ -175,9 +176,14 @@ public final class Session {
         } else if (probe.sequence() < last.sequence()) {
             return; // overtaken: what it says is old
         }
+        if (probe.echoNanos() != 0 && (last == null || probe.echoNanos() != last.echoNanos())) {
+            unconfirmedTurns = 0;
+        }
         last = probe;
         heardNanos = nowNanos;
-        path.arrived(Math.min(probe.heard().largestBytes(), interfaceBytes));
+        if (probe.heard().largestBytes() > 0) { // Otherwise there is no echo.
+            path.reported(Math.min(probe.heard().largestBytes(), interfaceBytes), probe.echoNanos());
+        }
         if (phase == Phase.GREETING && (probe.heard().anything() || probe.kind() != ProbeKind.GREETING)) {
             enter(Phase.SLOW, nowNanos);
             slowNanos = nowNanos;
@@ -257,13 +263,16 @@ public final class Session {
                 sendToGroup(nowNanos, out);
             }
         }
-        int size = turn % SIZED_EVERY == 0 ? path.next() : 0;
+        int size = turn % SIZED_EVERY == 0 ? path.next(nowNanos) : 0;
         if (size > 0) {
             transmit(ProbeKind.SIZED, size - headerBytes(target), nowNanos, out);
+        } else if (turn >= SLOW_COUNT) {
+            send(ProbeKind.SIZED, nowNanos, out); // The search needs later packets for the peer to echo.
         }
         dueNanos += SLOW_NANOS;
         turn++;
-        if (turn >= SLOW_COUNT && path.found() || turn >= MOST_SLOW_TURNS) {
+        unconfirmedTurns++;
+        if (turn >= SLOW_COUNT && (path.found() || unconfirmedTurns >= MAX_UNCONFIRMED_TURNS)) {
             enter(Phase.FAST, dueNanos);
         }
         stopIfUnwanted(nowNanos);
@@ -356,7 +365,7 @@ public final class Session {
                 count(ProbeKind.FAST),
                 count(ProbeKind.LENGTHY),
                 count(ProbeKind.GROUP),
-                path.known(),
+                path.found() ? path.known() : 0,
                 interfaceBytes,
                 refused,
                 (int) Math.min(Integer.MAX_VALUE, lateness.summary().highNanos() / 1000));

@@ -11,6 +11,7 @@ import org.quorate.netcheck.Defect;
 import org.quorate.netcheck.Finding;
 import org.quorate.netcheck.probe.SimulatedPair.Network;
 import org.quorate.netcheck.probe.SimulatedPair.Packet;
+import org.quorate.netcheck.probe.SimulatedPair.Stalls;
 
 /** Whole checks on networks with one fault each. */
 class CheckScenarioTest {
@@ -153,6 +154,44 @@ class CheckScenarioTest {
             assertThat(first.measures().orElseThrow().pathBytes()).isEqualTo(size);
             assertThat(SimulatedPair.defects(pair.report())).containsExactly(Defect.MTU);
         }
+    }
+
+    private static SimulatedPair withPathMtu(int bytes) {
+        return SimulatedPair.mesh(
+                SimulatedPair.PLAN, packet -> packet.fromA() && packet.ipBytes() > bytes ? LOST : GOOD);
+    }
+
+    private static int pathMtu(SimulatedPair pair) {
+        return pair.run().report().pairs().getFirst().measures().orElseThrow().pathBytes();
+    }
+
+    @Test
+    void aStalledSenderFindsThePathMtu() {
+        for (long stall = 100; stall <= 1000; stall += 100) {
+            var pair = withPathMtu(1400);
+            pair.stallsOfA = new Stalls(30 * MILLI, stall * MILLI);
+            assertThat(pathMtu(pair)).as("stalls of %d ms", stall).isEqualTo(1400);
+        }
+    }
+
+    @Test
+    void aStalledReceiverDoesNotLowerThePathMtu() {
+        for (long stall = 100; stall <= 1000; stall += 100) {
+            var pair = withPathMtu(1400);
+            pair.stallsOfB = new Stalls(30 * MILLI, stall * MILLI);
+            assertThat(pathMtu(pair)).as("stalls of %d ms", stall).isEqualTo(1400);
+        }
+    }
+
+    @Test
+    void anUnfinishedSearchReportsNoPathMtu() {
+        var pair = SimulatedPair.mesh(
+                SimulatedPair.PLAN,
+                packet ->
+                        packet.fromA() && (packet.ipBytes() > 1400 || packet.sentNanos() > 300 * MILLI) ? LOST : GOOD);
+        assertThat(pathMtu(pair)).isZero();
+        assertThat(SimulatedPair.defects(pair.report())).contains(Defect.LOSS).doesNotContain(Defect.MTU);
+        assertThat(pair.a().sessions()).allMatch(Session::isOver);
     }
 
     @Test

@@ -33,11 +33,24 @@ final class SimulatedPair {
         List<Long> delaysNanos(Packet packet);
     }
 
+    /** A process that runs for {@code runNanos}, stalls for {@code stallNanos}, and repeats that. */
+    record Stalls(long runNanos, long stallNanos) {
+        static final Stalls NONE = new Stalls(1, 0);
+
+        /** Returns the first time from {@code nanos} on at which the process runs. */
+        long nextRun(long nanos) {
+            long period = runNanos + stallNanos;
+            long offset = (nanos - BEGIN_NANOS) % period;
+            return offset < runNanos ? nanos : nanos + period - offset;
+        }
+    }
+
     private record Arrival(long atNanos, Packet packet, byte[] bytes) {}
 
     private final Network network;
     private final PriorityQueue<Arrival> underWay =
-            new PriorityQueue<>(Comparator.comparingLong(arrival -> arrival.atNanos() - BEGIN_NANOS));
+            new PriorityQueue<>(Comparator.<Arrival>comparingLong(arrival -> arrival.atNanos() - BEGIN_NANOS)
+                    .thenComparingInt(arrival -> arrival.packet().number()));
     private final Check[] checks;
     private final Place[] places = {place("10.0.0.1"), place("10.0.0.2")};
     private final long[] bytesSent = new long[2];
@@ -49,6 +62,11 @@ final class SimulatedPair {
 
     /** By how much the machines are late, every other time. */
     long lateNanos;
+
+    /** The periods in which A, or B, neither sends nor reads. Its packets wait in the socket. */
+    Stalls stallsOfA = Stalls.NONE;
+
+    Stalls stallsOfB = Stalls.NONE;
 
     private final Random busy = new Random(1);
 
@@ -121,12 +139,15 @@ final class SimulatedPair {
     SimulatedPair run(Predicate<SimulatedPair> goOn) {
         while (goOn.test(this) && nowNanos - BEGIN_NANOS < MOST_NANOS) {
             for (int node = 0; node < 2; node++) {
-                checks[node].tick(nowNanos, output(node));
+                if (stalls(node).nextRun(nowNanos) == nowNanos) {
+                    checks[node].tick(nowNanos, output(node));
+                }
             }
             long next = Long.MAX_VALUE;
-            for (var check : checks) {
-                if (check.dueNanos().isPresent()) {
-                    next = Math.min(next, check.dueNanos().getAsLong());
+            for (int node = 0; node < 2; node++) {
+                var due = checks[node].dueNanos();
+                if (due.isPresent()) {
+                    next = Math.min(next, stalls(node).nextRun(Math.max(nowNanos, due.getAsLong())));
                 }
             }
             if (!underWay.isEmpty()) {
@@ -141,6 +162,10 @@ final class SimulatedPair {
             }
         }
         return this;
+    }
+
+    private Stalls stalls(int node) {
+        return node == 0 ? stallsOfA : stallsOfB;
     }
 
     private CheckOutput output(int node) {
@@ -164,7 +189,7 @@ final class SimulatedPair {
             throw new AssertionError("nobody sends more than the interface takes");
         }
         for (long delay : network.delaysNanos(packet)) {
-            underWay.add(new Arrival(nowNanos + delay, packet, bytes));
+            underWay.add(new Arrival(stalls(1 - node).nextRun(nowNanos + delay), packet, bytes));
         }
     }
 
