@@ -5,7 +5,8 @@
  *
  * Runs on each node, and is mounted on the folder. A change is one message to all, and one transaction in the database of
  * each; who made it is answered when its own node is done. Names are kept in memory, contents in the database only: files can
- * be written, not read, and nothing can be removed. Answers "ready" on standard output; SIGTERM ends it.
+ * be written, renamed and deleted, but not read or listed. A write stores the whole file, which then ends with that write.
+ * Prints "ready" on standard output, and exits on SIGTERM.
  */
 #define _GNU_SOURCE
 #include <corosync/cpg.h>
@@ -26,7 +27,7 @@
 
 enum { REQUEST_BYTES = 1 << 18, WRITE_BYTES = 1 << 17, BUCKETS = 1 << 20, SECONDS_CACHED = 1, READERS = 2 };
 
-enum kind { MAKE, WRITE, TRUNCATE, RENAME };
+enum kind { MAKE, WRITE, TRUNCATE, RENAME, DELETE };
 
 /* What waits for its message. */
 struct answer {
@@ -40,6 +41,7 @@ struct change {
     uint64_t inode;
     uint64_t parent;
     uint64_t parent_before;
+    uint64_t offset;
     uint32_t kind;
     uint32_t name_bytes;
     uint32_t content_bytes;
@@ -63,7 +65,7 @@ static pthread_mutex_t names = PTHREAD_MUTEX_INITIALIZER;
 static uint64_t last_inode = FUSE_ROOT_ID; /* but for the node, which is in the upper half */
 
 static sqlite3 *database;
-static sqlite3_stmt *begin, *commit, *mark, *changes[RENAME + 1];
+static sqlite3_stmt *begin, *commit, *mark, *load, *changes[DELETE + 1];
 static int64_t version;
 
 static void end(int code) {
@@ -169,13 +171,41 @@ static void open_database(const char *path) {
     changes[WRITE] = prepare("UPDATE tree SET version = ?1, data = ?5 WHERE inode = ?2");
     changes[TRUNCATE] = prepare("UPDATE tree SET version = ?1, data = NULL WHERE inode = ?2");
     changes[RENAME] = prepare("UPDATE tree SET version = ?1, parent = ?3, name = ?4 WHERE inode = ?2");
+    changes[DELETE] = prepare("DELETE FROM tree WHERE inode = ?2");
+    load = prepare("SELECT data FROM tree WHERE inode = ?1");
 }
 
-static void store(const struct change *change) {
+/* Binds the content of a file after a write. */
+static void bind_content(sqlite3_stmt *statement, const struct change *change, const char *written) {
+    if (change->offset == 0) {
+        sqlite3_bind_blob(statement, 5, written, (int)change->content_bytes, SQLITE_STATIC);
+        return;
+    }
+    size_t bytes = change->offset + change->content_bytes;
+    char *content = calloc(1, bytes);
+    if (content == NULL) {
+        fail("write", strerror(errno));
+    }
+    sqlite3_bind_int64(load, 1, (int64_t)change->inode);
+    if (sqlite3_step(load) == SQLITE_ROW && sqlite3_column_bytes(load, 0) > 0) {
+        size_t stored = (size_t)sqlite3_column_bytes(load, 0);
+        memcpy(content, sqlite3_column_blob(load, 0), stored < change->offset ? stored : change->offset);
+    }
+    sqlite3_reset(load);
+    memcpy(content + change->offset, written, change->content_bytes);
+    sqlite3_bind_blob(statement, 5, content, (int)bytes, free);
+}
+
+/* Commits a change. A rename deletes the inode that it replaces, unless that is 0, in the same transaction. */
+static void store(const struct change *change, uint64_t replaced) {
     const char *name = (const char *)(change + 1);
     sqlite3_stmt *statement = changes[change->kind];
     version++;
     run(begin);
+    if (replaced != 0) {
+        sqlite3_bind_int64(changes[DELETE], 2, (int64_t)replaced);
+        run(changes[DELETE]);
+    }
     sqlite3_bind_int64(statement, 1, version);
     sqlite3_bind_int64(statement, 2, (int64_t)change->inode);
     if (change->kind == MAKE || change->kind == RENAME) {
@@ -183,7 +213,7 @@ static void store(const struct change *change) {
         sqlite3_bind_text(statement, 4, name, -1, SQLITE_STATIC);
     }
     if (change->kind == MAKE || change->kind == WRITE) {
-        sqlite3_bind_blob(statement, 5, name + change->name_bytes, (int)change->content_bytes, SQLITE_STATIC);
+        bind_content(statement, change, name + change->name_bytes);
     }
     run(statement);
     sqlite3_bind_int64(mark, 1, version);
@@ -204,13 +234,18 @@ static void deliver(
     (void)handle, (void)name, (void)bytes;
     const struct change *change = message;
     const char *entry = (const char *)(change + 1);
+    uint64_t replaced = 0;
     if (change->kind == RENAME) {
         forget(change->parent_before, entry + change->name_bytes);
+        replaced = find(change->parent, entry);
+    }
+    if (change->kind == DELETE) {
+        forget(change->parent, entry);
     }
     if (change->kind == MAKE || change->kind == RENAME) {
         put(change->parent, entry, change->inode);
     }
-    store(change);
+    store(change, replaced);
     if (node == self && process == (uint32_t)getpid()) {
         reply(change->answer);
         free(change->answer);
@@ -267,7 +302,8 @@ static void reply_now(uint64_t unique, int error, const void *body, size_t bytes
 }
 
 static struct fuse_entry_out known(uint64_t inode) {
-    return (struct fuse_entry_out){.nodeid = inode, .attr_valid = SECONDS_CACHED, .attr = attributes(inode)};
+    return (struct fuse_entry_out){
+        .nodeid = inode, .entry_valid = SECONDS_CACHED, .attr_valid = SECONDS_CACHED, .attr = attributes(inode)};
 }
 
 static void make(const struct fuse_in_header *request, const char *name, int is_directory) {
@@ -332,6 +368,7 @@ static void serve_one(const struct fuse_in_header *request) {
             .answer = answer_to(unique, &written, sizeof written),
             .kind = WRITE,
             .inode = request->nodeid,
+            .offset = part->offset,
             .content_bytes = part->size};
         send_change(change, "", part + 1);
         break;
@@ -348,6 +385,17 @@ static void serve_one(const struct fuse_in_header *request) {
             .parent_before = request->nodeid,
             .content_bytes = (uint32_t)strlen(from) + 1};
         send_change(change, to, from);
+        break;
+    }
+    case FUSE_UNLINK:
+    case FUSE_RMDIR: { /* does not check that a directory is empty */
+        uint64_t inode = find(request->nodeid, argument);
+        if (inode == 0) {
+            reply_now(unique, ENOENT, "", 0);
+            break;
+        }
+        struct change change = {.answer = answer_to(unique, "", 0), .kind = DELETE, .inode = inode, .parent = request->nodeid};
+        send_change(change, argument, NULL);
         break;
     }
     case FUSE_RELEASE:
