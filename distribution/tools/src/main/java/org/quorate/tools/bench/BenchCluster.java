@@ -96,6 +96,9 @@ interface BenchCluster {
     /** Returns the CPU time that the running nodes have used, including their file systems. */
     Duration cpu() throws StartException;
 
+    /** Returns the bytes that a running node, including its file system, has written to disks since its launch. */
+    long diskBytes(int node) throws StartException;
+
     /** Waits until node 1 is in a ring with this number of members. */
     void awaitMembers(int members) throws StartException, InterruptedException;
 

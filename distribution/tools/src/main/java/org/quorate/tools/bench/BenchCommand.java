@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         header = "Measure a cluster on this machine, optionally compared with corosync.",
         description = {
             "Starts a temporary cluster, prints progress to standard error and the results to standard output. If a part fails, the others continue on a new cluster, and the exit code is 1.",
-            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, latency, cold, warm, outage and scale add libsqlite3-dev. Packet loss, failover, outage, ha and scale add nftables; ha also needs fence-agents and resource-agents.",
-            "The parts idle (memory and CPU at rest), latency (5 writes per second), cold (the first creates), warm (creates after a warm-up), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers. The part scale measures start, rest, creates, a rolling restart and an outage of one system at a time. The part guests measures lists, operations, rest and a restart with thousands of guests."
+            "Without a peer, the comparison uses results recorded on another machine, where they exist. A peer requires root and the Debian packages corosync, libcpg-dev, gcc and iproute2. The parts files, idle, latency, cold, warm, updates, outage and scale add libsqlite3-dev. Packet loss, failover, outage, ha and scale add nftables; ha also needs fence-agents and resource-agents.",
+            "The parts idle (memory and CPU at rest), latency (5 writes per second), cold (the first creates), warm (creates after a warm-up), updates (latency, rate and disk writes of locked file updates), gc (pauses under write load), outage (a machine vanishes), ha (a service is recovered) and join (an empty node fetches 127 MiB) share a separate cluster with default timers. The part scale measures start, rest, creates, updates, a rolling restart and an outage of one system at a time. The part guests measures lists, operations, rest and a restart with thousands of guests."
         })
 public final class BenchCommand implements Callable<Integer> {
     private static final Pattern WATCHDOG =
@@ -60,7 +60,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--features",
             paramLabel = "LIST",
             description =
-                    "Comma-separated features of the nodes, as for 'quorate node'. Give the option twice to compare two lists in idle, latency, cold, warm and scale.")
+                    "Comma-separated features of the nodes, as for 'quorate node'. Give the option twice to compare two lists in idle, latency, cold, warm, updates and scale.")
     private List<String> features = new ArrayList<>();
 
     @Option(
@@ -221,7 +221,7 @@ public final class BenchCommand implements Callable<Integer> {
                 List.copyOf(features),
                 guests);
         if (features.size() > (options.needsBenchCommands() ? 1 : 2)) {
-            throw usage("--features can be given twice for the parts idle, latency, cold, warm and scale,"
+            throw usage("--features can be given twice for the parts idle, latency, cold, warm, updates and scale,"
                     + " and otherwise once");
         }
         return options;

@@ -48,7 +48,7 @@ record BenchOptions(
 
     /** The parts that use only the mounts, logs and ordinary interfaces of the nodes. */
     private static final Set<Part> EXTERNAL =
-            Set.of(Part.IDLE, Part.LATENCY, Part.COLD, Part.WARM, Part.SCALE, Part.GUESTS);
+            Set.of(Part.IDLE, Part.LATENCY, Part.COLD, Part.WARM, Part.UPDATES, Part.SCALE, Part.GUESTS);
 
     /** The parts of the benchmark. Those from {@link #RECOVERY} onward run only on request. */
     enum Part {
@@ -63,6 +63,7 @@ record BenchOptions(
         LATENCY(Timers.DEFAULT),
         COLD(Timers.DEFAULT),
         WARM(Timers.DEFAULT),
+        UPDATES(Timers.DEFAULT),
         GC(Timers.DEFAULT),
         OUTAGE(Timers.DEFAULT),
         HA(Timers.DEFAULT),

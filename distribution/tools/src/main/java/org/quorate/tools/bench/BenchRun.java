@@ -65,7 +65,11 @@ final class BenchRun {
         if (options.has(Part.HA)) {
             HaPart.check();
         }
-        if (options.has(Part.FILES) || options.has(Part.COLD) || options.has(Part.LATENCY) || options.has(Part.SCALE)) {
+        if (options.has(Part.FILES)
+                || options.has(Part.COLD)
+                || options.has(Part.LATENCY)
+                || options.has(Part.UPDATES)
+                || options.has(Part.SCALE)) {
             facts.put("disk", DiskBaseline.of(directory.path()).toString());
         }
         Optional<CorosyncTools> tools = Optional.empty();

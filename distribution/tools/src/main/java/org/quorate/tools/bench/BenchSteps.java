@@ -69,7 +69,12 @@ record BenchSteps(
         List<Step<BenchClusters>> steps = new ArrayList<>();
         add(steps, Part.IDLE, clusters -> new IdlePart(options, measurements, progress).run(clusters));
         add(steps, Part.LATENCY, clusters -> new LatencyPart(measurements, progress).run(clusters));
+        var updates = new UpdatesPart(options, files, measurements, progress);
+        if (options.has(Part.UPDATES)) {
+            steps.add(new Step<>("updates on fresh nodes", updates::runFresh));
+        }
         add(steps, Part.COLD, clusters -> new ColdPart(options, files, measurements, progress).run(clusters));
+        add(steps, Part.UPDATES, updates::runLoaded);
         add(steps, Part.GC, clusters -> new GcPart(options, measurements, progress).run(clusters.quorate()));
         add(steps, Part.OUTAGE, clusters -> new OutagePart(options, network(), measurements, progress).run(clusters));
         add(steps, Part.HA, clusters -> {

@@ -26,7 +26,7 @@ record ColdPart(BenchOptions options, FileLoad load, Measurements measurements, 
             }
             clusters.awaitQuiet();
             Path mount = trees.getFirst();
-            boolean quorate = cluster.series() != Series.PEER; // The peer has no JIT compiler, and cannot delete files.
+            boolean quorate = cluster.series() != Series.PEER; // The peer has no JIT compiler, and cannot list files.
             measure(cluster, mount, MetricIds.COLD);
             if (options.has(BenchOptions.Part.WARM)) {
                 if (quorate && options.seconds() < WARM_SECONDS) {

@@ -366,6 +366,12 @@ final class CorosyncNodes implements BenchCluster {
         return ChildProcesses.cpu(running.values()).plus(ChildProcesses.cpu(trees.values()));
     }
 
+    @Override
+    public long diskBytes(int node) throws StartException {
+        Process tree = trees.get(node);
+        return DiskWrites.of(process(node)) + (tree == null ? 0 : DiskWrites.of(tree));
+    }
+
     /** Observes the failure from a client on node 1 that shares a group with a client on the killed node. */
     @Override
     public double kill(int node) throws StartException, InterruptedException {

@@ -36,6 +36,9 @@ final class DefaultTimerMetrics {
             String text = "create, 1 writer, after " + ColdPart.warmSeconds(options) + " s of load";
             rows.add(new Metric(fresh, MetricIds.WARM, text, "op/s", 0));
         }
+        if (options.has(Part.UPDATES)) {
+            rows.addAll(UpdateMetrics.ALL);
+        }
         if (options.has(Part.GC)) {
             String heading = "GC pauses of all nodes in " + GcPart.SECONDS + " s of full write load";
             rows.add(new Metric(heading, MetricIds.WRITE_GC_COUNT, "count", "", 0));

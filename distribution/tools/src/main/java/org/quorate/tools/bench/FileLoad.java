@@ -19,6 +19,8 @@ interface FileLoad {
         OVERWRITE_LARGE("overwrite with 128 KiB", 128 * 1024),
         /** Writes a temporary file and renames it over the target. */
         REPLACE("write temporary + rename", Operation.SMALL_BYTES),
+        /** Performs an {@link Update} of the client's own file. The directory must be the mount point. */
+        UPDATE("update", Update.BYTES),
         /** Opens, reads and closes each {@linkplain #prepare prepared} file in turn. */
         READ("read", Operation.SMALL_BYTES),
         /** Lists the prepared files. */
@@ -52,8 +54,12 @@ interface FileLoad {
             return this != READ && this != LIST && this != LIST_ATTRIBUTES;
         }
 
-        /** Creates the directory and, for readers, the files. */
+        /** Creates the directory, the files for readers, and the directory of the locks for updates. */
         void prepare(Path directory) throws IOException {
+            if (this == UPDATE) {
+                Update.prepare(directory);
+                return;
+            }
             Files.createDirectories(directory);
             for (int number = 0; !writes() && number < PREPARED_FILES; number++) {
                 Files.write(preparedFile(directory, number), new byte[bytes]);
@@ -83,7 +89,7 @@ interface FileLoad {
     /**
      * Creates the directories and runs the load in them.
      *
-     * @param directories one shared directory, or one per client
+     * @param directories the directories over which the clients are spread evenly
      * @throws StartException if an operation fails
      */
     Result run(List<Path> directories, Operation operation, int writers, Duration time)

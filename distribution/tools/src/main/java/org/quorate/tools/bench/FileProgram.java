@@ -36,9 +36,17 @@ final class FileProgram implements FileLoad {
                 throw StartException.environment(directory + ": " + IoErrors.describe(e));
             }
         }
+        List<Integer> shares = shares(writers, directories.size());
         return result(Parallel.on(
-                IntStream.range(0, directories.size()).boxed().toList(),
-                number -> work(directories.get(number), operation, writers / directories.size(), time)));
+                IntStream.range(0, shares.size()).boxed().toList(),
+                number -> work(directories.get(number), operation, shares.get(number), time)));
+    }
+
+    /** Returns the number of writers for each directory that gets any. */
+    static List<Integer> shares(int writers, int directories) {
+        return IntStream.range(0, Math.min(writers, directories))
+                .mapToObj(number -> Math.ceilDiv(writers - number, directories))
+                .toList();
     }
 
     /** Combines the results of several processes, using the times of the slowest. */
@@ -90,6 +98,7 @@ final class FileProgram implements FileLoad {
             case CREATE -> "create";
             case OVERWRITE, OVERWRITE_LARGE -> "overwrite";
             case REPLACE -> "rename";
+            case UPDATE -> "update";
             case READ -> "read";
             case LIST -> "list";
             case LIST_ATTRIBUTES -> "liststat";

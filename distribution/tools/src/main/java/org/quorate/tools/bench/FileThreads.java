@@ -88,6 +88,7 @@ final class FileThreads implements FileLoad {
                 overwrite(temporary, operation.bytes());
                 Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             }
+            case UPDATE -> Update.perform(directory, "update" + writer, turn);
             case READ -> Files.readAllBytes(Operation.preparedFile(directory, turn));
             case LIST -> list(directory, false);
             case LIST_ATTRIBUTES -> list(directory, true);

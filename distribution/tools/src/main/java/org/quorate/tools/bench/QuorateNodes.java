@@ -224,6 +224,11 @@ final class QuorateNodes implements BenchCluster {
         return ChildProcesses.cpu(running.values());
     }
 
+    @Override
+    public long diskBytes(int number) throws StartException {
+        return DiskWrites.of(process(number));
+    }
+
     boolean isRunning(int number) {
         return running.containsKey(number);
     }

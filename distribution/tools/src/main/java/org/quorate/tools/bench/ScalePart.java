@@ -18,6 +18,7 @@ final class ScalePart implements PartRunner.Lifecycle<BenchCluster> {
     private static final Metric MEMORY = metric("idle.memory", "resident memory at rest", "MB", 0);
     private static final Metric CPU = metric("idle.cpu", "CPU per node at rest", "% core", 2);
     private static final Metric CREATE = metric("create", "create, 1 writer", "op/s", 1);
+    private static final Metric UPDATE = metric("update", "update, 1 writer", "op/s", 1);
     private static final Metric CHANGES = metric("changes", "membership changes at rest and under load", "", 0);
     private static final Metric RESTART = metric("restart", "rolling restart, duration", "s", 1);
     private static final Metric RESTART_STALL = metric("restart.stall", "rolling restart, longest write", "s", 2);
@@ -33,6 +34,7 @@ final class ScalePart implements PartRunner.Lifecycle<BenchCluster> {
             MEMORY,
             CPU,
             CREATE,
+            UPDATE,
             CHANGES,
             RESTART,
             RESTART_STALL,
@@ -73,7 +75,7 @@ final class ScalePart implements PartRunner.Lifecycle<BenchCluster> {
     List<Step<BenchCluster>> steps() {
         return List.of(
                 new Step<>("idle", this::idle),
-                new Step<>("creates", this::creates),
+                new Step<>("writes", this::writes),
                 new Step<>("rolling restart", this::restart),
                 new Step<>("outage", this::outage));
     }
@@ -113,13 +115,17 @@ final class ScalePart implements PartRunner.Lifecycle<BenchCluster> {
         report(cluster, CPU, usage.percent());
     }
 
-    private void creates(BenchCluster cluster) throws StartException, InterruptedException {
-        var directory = List.of(mount(cluster, 1).resolve(FilesPart.DIRECTORY + "scale"));
-        var time = Duration.ofSeconds(options.seconds());
-        var result =
-                Parallel.within(options.timeout().plus(time), 1, _ -> load.run(directory, Operation.CREATE, 1, time));
-        report(cluster, CREATE, result.perSecond());
+    private void writes(BenchCluster cluster) throws StartException, InterruptedException {
+        Path mount = mount(cluster, 1);
+        report(cluster, CREATE, rate(mount.resolve(FilesPart.DIRECTORY + "scale"), Operation.CREATE));
+        report(cluster, UPDATE, rate(mount, Operation.UPDATE));
         report(cluster, CHANGES, ringsSince(cluster, ringsAtStart, 0));
+    }
+
+    private double rate(Path directory, Operation operation) throws StartException, InterruptedException {
+        var time = Duration.ofSeconds(options.seconds());
+        return Parallel.within(options.timeout().plus(time), 1, _ -> load.run(List.of(directory), operation, 1, time))
+                .perSecond();
     }
 
     private void restart(BenchCluster cluster) throws StartException, InterruptedException {

@@ -123,6 +123,34 @@ class BenchOptionsTest {
         assertThat(TestOptions.of(List.of()).features(Series.QUORATE)).isEmpty();
     }
 
+    @Test
+    void updatesUseDefaultTimersAndCanCompareTwoFeatureLists() throws StartException {
+        var options = TestOptions.of(List.of("--only=updates", "--features=core", "--features=default"));
+        assertThat(options.uses(Timers.DEFAULT)).isTrue();
+        assertThat(options.uses(Timers.TUNED)).isFalse();
+        assertThat(options.needsPeerFiles()).isTrue();
+        assertThat(options.features(Series.SECOND)).contains("default");
+        assertThat(Metric.of(options))
+                .extracting(Metric::id)
+                .endsWith(
+                        "updates.fresh.p50",
+                        "updates.fresh.p99",
+                        "updates.warm.p50",
+                        "updates.warm.p99",
+                        "updates.rate.1",
+                        "updates.rate.16",
+                        "updates.disk.busy",
+                        "updates.disk.paced",
+                        "updates.disk.pieces");
+    }
+
+    @Test
+    void scaleReportsCreatesAndUpdates() throws StartException {
+        assertThat(Metric.of(TestOptions.of(List.of("--only=scale", "--peer"))))
+                .extracting(Metric::id)
+                .contains("scale.create", "scale.update");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --only rings                         | must be one of ring, files, start, failover, failure

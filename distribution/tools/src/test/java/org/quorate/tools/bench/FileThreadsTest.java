@@ -63,6 +63,16 @@ class FileThreadsTest {
     }
 
     @Test
+    void anUpdateLeavesOneFileForEachWriterAndNoLock() throws Exception {
+        new FileThreads().run(List.of(directory), Operation.UPDATE, 3, TIME);
+        assertThat(files())
+                .filteredOn(Files::isRegularFile)
+                .hasSize(3)
+                .allSatisfy(file -> assertThat(file).hasSize(700));
+        assertThat(directory.resolve("priv/lock")).isEmptyDirectory();
+    }
+
+    @Test
     void readersFindTheirFilesAndAddNone() throws Exception {
         for (var operation : List.of(Operation.READ, Operation.LIST, Operation.LIST_ATTRIBUTES)) {
             new FileThreads().run(List.of(directory), operation, 2, TIME);

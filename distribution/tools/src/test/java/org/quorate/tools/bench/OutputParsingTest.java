@@ -26,6 +26,26 @@ class OutputParsingTest {
     }
 
     @Test
+    void spreadsAllWritersOverTheProcesses() {
+        assertThat(FileProgram.shares(16, 3)).containsExactly(6, 5, 5);
+        assertThat(FileProgram.shares(4, 1)).containsExactly(4);
+        assertThat(FileProgram.shares(2, 3)).containsExactly(1, 1);
+    }
+
+    @Test
+    void diskWritesExcludeCancelledWrites() throws StartException {
+        var io = List.of("wchar: 99999", "read_bytes: 7", "cancelled_write_bytes: 4096", "write_bytes: 5000004096");
+        assertThat(DiskWrites.parse(io)).isEqualTo(5_000_000_000L);
+        assertThatThrownBy(() -> DiskWrites.parse(io.subList(0, 3))).hasMessageContaining("no field write_bytes");
+    }
+
+    @Test
+    void diskWritesPerChangeAreThoseOfTheBusiestNode() {
+        assertThat(UpdateWear.kibibytesPerChange(List.of(90_000L, 1024L), List.of(91_024L, 11_264L), 4))
+                .isEqualTo(2.5);
+    }
+
+    @Test
     void reportsStealTimeAsAPercentage() {
         var began = ProcessorTime.of("cpu  100 0 50 800 0 0 0 50 7 7");
         assertThat(ProcessorTime.of("cpu  200 0 100 825 0 0 0 75 9 9").stolenSince(began))
