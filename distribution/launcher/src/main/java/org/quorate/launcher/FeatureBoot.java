@@ -49,7 +49,6 @@ final class FeatureBoot {
         }
         lifecycle.setOmissions(new Omissions(obstacles, Set.of()));
         LOG.info("features: " + String.join(", ", features));
-        FeatureBundles.slowTransfers(features).ifPresent(LOG::warning);
         selection.warnings().forEach(LOG::warning);
         if (features.contains("ipc") && !options.hasOwnRing()) {
             LOG.info("ipc: only pve2 is served, because corosync's sockets need a node that runs its own ring");

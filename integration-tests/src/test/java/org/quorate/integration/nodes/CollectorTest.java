@@ -35,13 +35,13 @@ class CollectorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', --features=core, 1, true",
-        "'', --features core --ipc, 1, true",
+        "'', --features core, 4, false",
         "'', --features core --rest 0, 4, false",
         "'', '--features core,guests', 4, false",
+        "-XX:TieredStopAtLevel=1, --features core, 1, true",
         "-XX:TieredStopAtLevel=4, --features core, 4, true"
     })
-    void aNodeThatMayEncryptTransfersKeepsC2(String options, String arguments, int level, boolean profiles)
+    void everyNodeHasC2UnlessTheOperatorChooses(String options, String arguments, int level, boolean profiles)
             throws Exception {
         var result = new Program(Path.of("env"))
                 .run(
@@ -54,6 +54,7 @@ class CollectorTest {
         assertThat(result.exitCode()).as("%s", result).isZero();
         assertThat(result.output())
                 .containsPattern("TieredStopAtLevel += " + level)
+                .containsPattern("C1ProfileCalls += true")
                 .containsPattern("C1ProfileBranches += " + profiles);
     }
 }

@@ -2,11 +2,9 @@ package org.quorate.node.runtime.feature;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,14 +32,6 @@ public record FeatureBundles(BundleContext context) {
     /** Records the running features. */
     public static void setRunning(Set<String> features) {
         NodeLifecycle.current().setFeatures(features);
-    }
-
-    /** Returns a warning if these features transfer guests, but the start script has chosen the JVM's options for the core alone. */
-    public static Optional<String> slowTransfers(Collection<String> features) {
-        return Boolean.getBoolean("quorate.jit.core") && features.contains("guests")
-                ? Optional.of(
-                        "encrypted migration and replication are slow on a node that was started with '--features core'; restart it with '--features core,guests'")
-                : Optional.empty();
     }
 
     /** Returns the running features; none in a framework without the launcher. */

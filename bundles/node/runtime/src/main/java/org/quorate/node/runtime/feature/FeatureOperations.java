@@ -111,11 +111,6 @@ public final class FeatureOperations implements OperationProvider {
         try {
             var changed = List.copyOf(task.get());
             var text = changed.isEmpty() ? "already " + verb + "d" : verb + "d " + String.join(", ", changed);
-            if (verb.equals("enable")) {
-                text += FeatureBundles.slowTransfers(changed)
-                        .map(warning -> "\nwarning: " + warning)
-                        .orElse("");
-            }
             return ProgramResult.of(ProgramResult.OK, text + "\n", changed);
         } catch (ExecutionException e) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
