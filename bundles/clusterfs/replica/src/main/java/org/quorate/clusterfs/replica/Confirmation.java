@@ -16,6 +16,9 @@ final class Confirmation {
     private long confirmed;
     private boolean overdue;
 
+    /** The raised version that a majority has stored, while that still protects later changes; otherwise 0. */
+    private long standingVersion;
+
     void clear() {
         rings.clear();
         sent = NOTHING;
@@ -48,9 +51,26 @@ final class Confirmation {
         overdue = confirmed == 0;
     }
 
-    /** Returns whether a member has not confirmed in time, or disagrees. */
+    /** Returns whether changes need a branch, because a member has not confirmed in time, or disagrees. */
     boolean isOverdue() {
-        return overdue;
+        return overdue && standingVersion == 0;
+    }
+
+    /**
+     * Notes that a majority has stored a raised version. That outlasts a join, so writers need not wait for the new member. Safe: a new ring
+     * number is needed only to outrank another continuation of this copy, and there is none until a member that has the copy leaves.
+     */
+    void stored(long raisedVersion) {
+        standingVersion = raisedVersion;
+    }
+
+    /** Requires a new confirmation before further changes are acknowledged. */
+    void revoke() {
+        standingVersion = 0;
+    }
+
+    long standingVersion() {
+        return standingVersion;
     }
 
     /** Returns whether a member other than this one has confirmed a ring. */

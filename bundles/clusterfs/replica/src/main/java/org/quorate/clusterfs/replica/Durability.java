@@ -233,6 +233,9 @@ final class Durability {
         if (confirmedVersion > 0
                 && (!older.isEmpty() || storedByMajority(report -> !report.merging()) >= confirmedVersion)) {
             divergence.majorityStored(effects);
+            if (older.isEmpty() && !divergence.isTracking()) {
+                state.confirmation.stored(confirmedVersion);
+            }
         }
         if (divergence.lineage() != requestedLineage) {
             requestedLineage = divergence.lineage();
@@ -250,7 +253,8 @@ final class Durability {
     private long storedSafely() {
         long majority = storedByMajority(_ -> true);
         long all = reports.values().stream().mapToLong(Report::version).min().orElse(0);
-        if (divergence.isTracking() || (confirmedVersion > 0 && majority >= confirmedVersion)) {
+        long raised = confirmedVersion > 0 ? confirmedVersion : state.confirmation.standingVersion();
+        if (divergence.isTracking() || (raised > 0 && majority >= raised)) {
             return Math.max(majority, all);
         }
         return state.votes.hasAll(reports.keySet()) ? all : 0;

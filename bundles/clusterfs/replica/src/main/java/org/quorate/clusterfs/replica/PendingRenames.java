@@ -1,9 +1,6 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -18,9 +15,6 @@ final class PendingRenames {
     private final Divergence divergence;
     private final Supplier<Collection<String>> sources;
 
-    /** The members that have had this copy, and have not left since. */
-    private final Set<Member> sharing = new HashSet<>();
-
     /** Other copies can have the files that were created up to this version. */
     private long separatedVersion;
 
@@ -34,21 +28,14 @@ final class PendingRenames {
         this.sources = sources;
     }
 
-    void membershipChanged(List<Member> staying, List<Member> joined) {
-        if (sharing.retainAll(staying)) {
-            separated();
-        }
-        contested |= !joined.isEmpty();
+    /** Notes that members have joined. */
+    void contested() {
+        contested = true;
     }
 
     /** Notes that absent nodes can have any file of the current copy. */
     void separated() {
         separatedVersion = state.tree.version();
-    }
-
-    /** Notes that a round has chosen the copy of all members. */
-    void decided() {
-        sharing.addAll(state.members);
     }
 
     void synced() {

@@ -1,7 +1,9 @@
 package org.quorate.clusterfs.replica;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,10 @@ final class Synchronization {
     private final Survivorship survivorship;
     private final ReturnedLocks returnedLocks;
     private final PendingRenames renames;
+
+    /** The members that have had this node's copy, and have not left since. */
+    private final Set<Member> sharing = new HashSet<>();
+
     private long extendedNanos;
 
     Synchronization(
@@ -73,7 +79,13 @@ final class Synchronization {
         durability.joining();
         survivorship.withdrawn();
         locks.mayMissRenewals();
+        separated();
+    }
+
+    /** Notes that this node's copy can continue elsewhere, in another way. */
+    private void separated() {
         renames.separated();
+        state.confirmation.revoke();
     }
 
     void membershipChanged(ReplicaEvent.MembershipChanged changed, Effects effects) {
@@ -84,7 +96,12 @@ final class Synchronization {
         survivorship.membersChanged();
         var staying = new ArrayList<>(changed.members());
         staying.removeAll(changed.joined());
-        renames.membershipChanged(staying, changed.joined());
+        if (sharing.retainAll(staying)) {
+            separated();
+        }
+        if (!changed.joined().isEmpty()) {
+            renames.contested();
+        }
         if (state.votes.leavesMajority(staying)) {
             locks.mayMissRenewals();
         }
@@ -263,7 +280,12 @@ final class Synchronization {
                         .toList(),
                 older,
                 round.previousMembers());
-        renames.decided();
+        sharing.addAll(state.members);
+        if (!older.isEmpty()
+                || !verdict.synced().contains(state.self)
+                || verdict.provenance().fork() != 0) {
+            state.confirmation.revoke();
+        }
         state.synced.addAll(verdict.synced());
         if (state.synced.containsAll(round.present())) {
             divergence.won(verdict, effects);
@@ -347,7 +369,7 @@ final class Synchronization {
         effects.add(new ReplicaEffect.Replaced(state.tree, result.tree(), result.put(), result.removed(), diverged));
         state.tree = result.tree();
         locks.rebuild(state.tree, effects.now().nanos());
-        renames.separated();
+        separated();
         merger.restart();
         state.synced.addAll(state.members);
         becomeSynced("adopted version " + state.tree.version() + " of " + round.leader(), state.tree, effects);

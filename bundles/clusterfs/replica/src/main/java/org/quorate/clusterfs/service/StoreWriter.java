@@ -362,6 +362,8 @@ final class StoreWriter {
         if (checkpoint != null && !broken) {
             onDisk.accept(checkpoint);
         }
+        // A round needs the digest of every entry, and writers wait for the round.
+        batch.rows().values().forEach(row -> row.ifPresent(Entry::digest));
     }
 
     private void store(Batch<Barrier> batch, boolean changed) throws StoreException {

@@ -167,6 +167,24 @@ class DurabilityTest {
     }
 
     @Test
+    void writersDoNotWaitWhileANewMemberAdoptsTheCopy() {
+        var group = cluster(1, 2, 3);
+        var joiner = group.node(3);
+        joiner.crash();
+        put(group.settle(), 1, "missed", "1");
+        joiner.start();
+        while (joiner.replica.mode() != Mode.UPDATE) {
+            assertThat(group.step()).isTrue();
+        }
+        joiner.deaf = true;
+        var change = group.settle().node(1).ask(new Mkdir("acknowledged"));
+        group.settle();
+        assertThat(change.acknowledged()).isTrue();
+        joiner.deaf = false;
+        assertThat(group.settle().agreed().find("acknowledged")).isNotNull();
+    }
+
+    @Test
     void alongsidePmxcfsOnlyTheOwnDiskCounts() {
         var group = SimulatedGroup.of(1, 2, 3).configured();
         group.node(3).original = true;
