@@ -1,6 +1,14 @@
 package org.quorate.integration.consistency;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,11 +21,13 @@ import org.quorate.integration.consistency.NodeShell.Answer;
  * Somebody who reads, writes and locks at one node, one thing after the other. The objects change every few seconds, so that
  * what is unknown of one does not burden the others.
  *
+ * @param mount returns the mount of the node, if it has one
  * @param process which of the node's processes is running
  */
 record Client(
         String name,
         NodeShell shell,
+        Supplier<Optional<Path>> mount,
         Supplier<String> process,
         long beginNanos,
         History history,
@@ -25,6 +35,7 @@ record Client(
         BooleanSupplier over)
         implements Runnable {
     static final String ABSENT = "(absent)";
+    static final String EMPTY = "(empty)";
     static final String FREE = "free";
     static final String HELD = "held";
     static final String FILE = "file-";
@@ -39,7 +50,8 @@ record Client(
             long period = now() / OBJECT_NANOS;
             var file = FILE + period + (random.nextBoolean() ? "a" : "b");
             try {
-                switch (random.nextInt(6)) {
+                switch (random.nextInt(8)) {
+                    case 6, 7 -> update(file, name + "." + turn);
                     case 0, 1 -> write(file, name + "." + turn);
                     case 2, 3 -> read(file, true);
                     case 4 -> read(file, false);
@@ -74,6 +86,39 @@ record Client(
         }
     }
 
+    /** Replaces a file as a shell script does: it writes a temporary file in two steps, renames it, and outlives the node's process. */
+    private void update(String file, String content) throws IOException {
+        var temporary = file + ".tmp." + name.replaceAll("\\D", "");
+        Files.writeString(awaitMount().resolve(temporary), content.substring(0, 2));
+        Files.writeString(awaitMount().resolve(temporary), content.substring(2), CREATE, APPEND);
+        var root = awaitMount();
+        var shown = process.get();
+        long began = now();
+        try {
+            Files.move(root.resolve(temporary), root.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        } catch (AccessDeniedException _) {
+            history.refused(content);
+            return;
+        } catch (IOException e) {
+            history.add(file, unknown("renames " + content + ": " + e, content, began));
+            return;
+        }
+        long ended = now();
+        history.add(file, call("renames " + content, null, content, began, ended));
+        history.add(file, new Sighting(shown, content, began, ended));
+    }
+
+    private Path awaitMount() throws IOException {
+        while (!over.getAsBoolean()) {
+            LockSupport.parkNanos(random.nextLong(MAX_PAUSE_NANOS));
+            var root = mount.get();
+            if (root.isPresent()) {
+                return root.get();
+            }
+        }
+        throw new IOException("the test has ended");
+    }
+
     /** After a sync the answer must be as new as the call; else only not older than what this node has shown. */
     void read(String file, boolean fresh) throws IOException {
         var shown = process.get();
@@ -85,7 +130,7 @@ record Client(
         var answer = shell.run("tree:cat " + file);
         long ended = now();
         var content = switch (answer) {
-            case Answer.Done(var text) -> text;
+            case Answer.Done(var text) -> text.isEmpty() ? EMPTY : text;
             case Answer.Refused(var error) when error.equals("ENOENT") -> ABSENT;
             case Answer.Refused _, Answer.Unknown _ -> "";
         };

@@ -20,9 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.integration.corosync.EngineCluster;
 import org.quorate.integration.corosync.EngineCluster.Engine;
 import org.quorate.integration.corosync.Peers;
+import org.quorate.integration.corosync.QuorateNode;
 
 /**
- * Clients on all nodes write, read and lock while nodes are killed, paused, cut off and run out of disk space. The results must be
+ * Clients on all nodes write, rename temporary files, read and lock while nodes are killed, paused, cut off and run out of disk space. The results must be
  * linearizable. Each fault occurs once, or for 30 minutes with {@code quorate.long}. {@code docs/design/consistency.md} has the
  * properties that change this.
  */
@@ -49,6 +50,7 @@ class ConsistencyTest {
         Peers.assume();
         try (var disk = SmallDisk.at(folder.resolve("n" + Faults.SMALL));
                 var cluster = new EngineCluster(folder, Collections.nCopies(Faults.NODES, Engine.TOTEM))) {
+            cluster.nodes().forEach(QuorateNode::enableMount);
             cluster.whole();
             assertThat(cluster.node(1)
                             .shell("tree:mkdir priv; tree:mkdir priv/lock")
@@ -70,6 +72,9 @@ class ConsistencyTest {
             }
             assertThat(violations).as("seed %d", seed).isEmpty();
             assertThat(history.acknowledgedChanges()).isPositive();
+            assertThat(history.files().stream().flatMap(file -> history.of(file).stream()))
+                    .as("acknowledged renames of temporary files")
+                    .anyMatch(call -> call.contains(" renames ") && !call.contains("?"));
         }
     }
 
@@ -83,6 +88,7 @@ class ConsistencyTest {
                 clients.add(new Client(
                         "n" + node + "." + number,
                         shell,
+                        cluster.node(id)::mount,
                         () -> "n" + id + "#" + faults.starts(id),
                         begin,
                         history,

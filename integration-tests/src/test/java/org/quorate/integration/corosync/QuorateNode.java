@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.integration.nodes.Await;
 import org.quorate.integration.nodes.Program;
@@ -26,6 +27,7 @@ public final class QuorateNode implements Node {
     private final String engine;
     private final NodeProcess process;
     private String features = "core,plugins";
+    private boolean mounts;
 
     /** Not started. It is to have a ring of its own. */
     QuorateNode(Network network, int id, Path folder) throws IOException {
@@ -66,12 +68,35 @@ public final class QuorateNode implements Node {
     public void start() throws IOException {
         var words = new ArrayList<>(command());
         words.addAll(List.of("--features", features));
+        if (mounts) {
+            // On a tmpfs in the node's mount namespace, so that a killed node leaves nothing behind.
+            var directory = Files.createDirectories(mountPoint().getParent()).toString();
+            words.addAll(0, List.of("sh", "-c", "mount -t tmpfs tmpfs \"$0\" && exec \"$@\"", directory));
+            words.addAll(List.of("--mount", mountPoint().toString()));
+        }
         process.start(network.inside(id, words));
     }
 
     /** Sets {@code --features} for {@link #start}. The default is the core with the plugins, for the probe. */
     void features(String list) {
         features = list;
+    }
+
+    /** Lets {@link #start} mount the cluster file system. */
+    public void enableMount() {
+        mounts = true;
+    }
+
+    private Path mountPoint() {
+        return folder.resolve("mounts/pve");
+    }
+
+    /** Returns the mount of the running process, or empty while it has none. */
+    public Optional<Path> mount() {
+        return isAlive()
+                ? Optional.of(Path.of("/proc/" + process.pid() + "/root" + mountPoint()))
+                        .filter(mount -> Files.exists(mount.resolve(".version")))
+                : Optional.empty();
     }
 
     /** Starts it with further options, in mount and UTS namespaces of its own, where a shell command runs first. */
