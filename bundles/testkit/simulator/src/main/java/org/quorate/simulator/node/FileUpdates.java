@@ -48,7 +48,8 @@ final class FileUpdates {
     private void next(SimulatedNode node) {
         var update = new Update(node, ++count);
         running.put(node, update);
-        world.after(chance.exponential(8 * world.setting().writeMeanNanos()), update::proceed);
+        world.after(
+                chance.exponential(4 * world.nodes().size() * world.setting().writeMeanNanos()), update::proceed);
     }
 
     private final class Update {
