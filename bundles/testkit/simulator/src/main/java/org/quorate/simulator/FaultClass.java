@@ -47,7 +47,7 @@ public enum FaultClass {
     SWIZZLE,
     /** A node dies, and starts again. */
     CRASH,
-    /** A node dies in the middle of what it does in a phase of ring or replica. */
+    /** A node dies in the middle of what it does in a phase of ring or replica, or right after a write to a temporary file. */
     CRASH_IN_PHASE,
     /** A node stands still for 50 ms to 60 s. */
     PAUSE,

@@ -331,4 +331,9 @@ public final class Nemesis {
     public void moved(SimulatedNode node, Mode mode) {
         processes.moved(node, mode);
     }
+
+    /** A node has acknowledged content of a temporary file, which no other node need have yet. */
+    public void wroteTemporary(SimulatedNode node) {
+        processes.wroteTemporary(node);
+    }
 }

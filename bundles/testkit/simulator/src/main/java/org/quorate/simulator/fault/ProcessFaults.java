@@ -17,8 +17,9 @@ final class ProcessFaults {
     private final Nemesis nemesis;
     private final World world;
     private final @Nullable Trap[] traps;
+    private final @Nullable Trap[] afterWrite;
 
-    /** Where a node is to die, and after how many more effects. */
+    /** Where a node is to die, and after how many more effects. Without a phase or mode, it dies after a write to a temporary file. */
     private record Trap(
             Ring.@Nullable Phase phase, @Nullable Mode mode, int effects, long away) {}
 
@@ -26,6 +27,7 @@ final class ProcessFaults {
         this.nemesis = nemesis;
         this.world = world;
         this.traps = new @Nullable Trap[world.setting().ids().size()];
+        this.afterWrite = new @Nullable Trap[traps.length];
     }
 
     void begin(FaultClass fault, Chance chance) {
@@ -74,6 +76,9 @@ final class ProcessFaults {
         traps[node.index()] = chance.oneIn(3)
                 ? new Trap(null, Mode.values()[chance.below(Mode.values().length)], effects, away)
                 : new Trap(Ring.Phase.values()[chance.below(Ring.Phase.values().length)], null, effects, away);
+        if (chance.oneIn(4)) {
+            afterWrite[node.index()] = new Trap(null, null, 0, away);
+        }
     }
 
     void phaseChanged(SimulatedNode node, Ring.Phase phase) {
@@ -90,6 +95,15 @@ final class ProcessFaults {
         }
     }
 
+    void wroteTemporary(SimulatedNode node) {
+        var trap = afterWrite[node.index()];
+        if (trap != null) {
+            afterWrite[node.index()] = null;
+            nemesis.count(FaultClass.CRASH_IN_PHASE);
+            nemesis.later(0, () -> crash(node, trap.away));
+        }
+    }
+
     private void spring(SimulatedNode node, Trap trap) {
         traps[node.index()] = null;
         nemesis.count(FaultClass.CRASH_IN_PHASE);
@@ -99,6 +113,7 @@ final class ProcessFaults {
 
     void end() {
         Arrays.fill(traps, null);
+        Arrays.fill(afterWrite, null);
         for (var node : world.nodes()) {
             node.crashAfter(-1);
             node.startLater(0);

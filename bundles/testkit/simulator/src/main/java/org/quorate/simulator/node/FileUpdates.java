@@ -103,6 +103,9 @@ final class FileUpdates {
             if (error.equals(Optional.of(Errno.EACCES))) { // no quorum, so nothing was applied
                 world.after(World.SECOND, this::proceed);
             } else if (error.isEmpty() && step++ <= PIECES) {
+                if (step > 1) {
+                    world.nemesis().wroteTemporary(node);
+                }
                 world.after(chance.oneIn(4) ? chance.magnitude(World.MILLISECOND, MAX_PAUSE_NANOS) : 0, this::proceed);
             } else {
                 if (error.isPresent()) {

@@ -41,6 +41,7 @@ class MutantTest {
             case NOBODY_NEEDS_TO_AGREE -> 5;
             case MINORITIES_DO_NOT_TRACK_THEIR_CHANGES -> 13;
             case CHANGES_ARE_NOT_REPLAYED -> 7;
+            case INCOMPLETE_FILES_ARE_RENAMED -> 146;
             case OLD_COPIES_VOTE -> 52;
             case GUESTS_ARE_NEVER_ELSEWHERE -> 2;
             case CHECKSUMS_OF_STORES_ARE_NOT_COMPARED -> 3;
