@@ -29,6 +29,7 @@ import org.quorate.config.ConfigurationException;
 import org.quorate.ha.config.Scheduling;
 import org.quorate.tree.AbsentNode;
 import org.quorate.tree.RuntimeState;
+import org.quorate.tree.TemporaryPaths;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
@@ -205,6 +206,8 @@ class LayeringTest {
                                 || core.equals("org.quorate.clusterfs.merge..") // which paths it merges, and how
                                         && (type.isEquivalentTo(RuntimeState.class)
                                                 || type.getName().startsWith(UserConfig.class.getName()))
+                                || core.equals("org.quorate.clusterfs.tree..") // which names are temporary
+                                        && type.isEquivalentTo(TemporaryPaths.class)
                                 || type.isArray()
                                 || allowed.stream()
                                         .map(name -> name.substring(0, name.length() - 2))

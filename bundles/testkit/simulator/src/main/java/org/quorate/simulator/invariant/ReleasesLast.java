@@ -3,6 +3,7 @@ package org.quorate.simulator.invariant;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.clusterfs.replica.ReplicaEffect;
+import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Entry;
 import org.quorate.simulator.Invariant;
 import org.quorate.simulator.node.Client;
@@ -45,6 +46,10 @@ final class ReleasesLast {
     }
 
     void made(SimulatedNode node, ReplicaEffect.Made made) {
+        // Callers know a lock only by its path. One that has acquired it again holds whichever directory returns.
+        if (made.own() && made.change() instanceof Change.Mkdir(var path) && path.equals(Client.LOCK)) {
+            releases.remove(node);
+        }
         for (var entry : made.applied().removed()) {
             if (made.own() && entry.path().equals(Client.LOCK) && entry.writer() == node.id()) {
                 releases.put(node, new Release(entry, node.life(), world.now()));

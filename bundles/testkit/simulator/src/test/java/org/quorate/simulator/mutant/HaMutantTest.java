@@ -23,7 +23,7 @@ import org.quorate.simulator.ha.Layout;
 /** Reverts safety measures of the HA and fencing cores in their byte code. The simulation must notice each. */
 @Tag("slow")
 class HaMutantTest {
-    private static final int SEEDS = 300;
+    private static final int SEEDS = 600;
     private static final int SECONDS = 300;
 
     private static final Edit NO_STARTUP_FENCING = Edit.body(
@@ -51,7 +51,7 @@ class HaMutantTest {
                         "QDEVICE",
                         "BROKEN_LINK,POWER_LOSS",
                         HaInvariant.ONE_NODE,
-                        28),
+                        390),
                 argumentSet(
                         "no startup fencing with lowered expected votes",
                         NO_STARTUP_FENCING,

@@ -66,7 +66,7 @@ class OldCopyMutantTest {
                         "QDEVICE",
                         "OLD_IMAGE,POWER_LOSS",
                         "I24",
-                        136),
+                        210),
                 argumentSet(
                         "a fencing record outlasts later work",
                         Edit.body(
@@ -83,7 +83,7 @@ class OldCopyMutantTest {
                         "QDEVICE_WATCHDOG",
                         "BROKEN_LINK,DEVICE_VOTE",
                         "I25",
-                        27),
+                        120),
                 argumentSet(
                         "a member with a slow disk stays",
                         Edit.answer("clusterfs.replica.Durability", "pollStore", "allMatch", 0),
