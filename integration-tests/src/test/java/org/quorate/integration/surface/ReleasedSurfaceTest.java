@@ -26,8 +26,9 @@ class ReleasedSurfaceTest {
     private static Releases releases;
     private static Recording build;
 
+    /** Each probe has a timeout of its own. All of them take 10 minutes beside other tests, and twice that on a slow machine. */
     @BeforeAll
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     static void recordTheBuild(@TempDir Path evidence) throws IOException, InterruptedException {
         Requires.mount();
         Requires.programs(
