@@ -1,5 +1,6 @@
 package org.quorate.simulator.invariant;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +23,12 @@ final class DeletionsLast {
 
     private final Map<String, Deletion> deleted = new TreeMap<>();
 
-    /** A deletion, with the nodes that have stored it and whose disks have not been replaced since. */
-    private record Deletion(long version, Set<SimulatedNode> holders) {}
+    /** A deletion, with the nodes that have stored it, and the nodes whose disks have been replaced since. */
+    private record Deletion(long version, Set<SimulatedNode> holders, Set<SimulatedNode> destroyed) {
+        boolean isDestroyed() {
+            return !holders.isEmpty() && destroyed.containsAll(holders);
+        }
+    }
 
     DeletionsLast(Judge judge, World world, AcknowledgedSurvives writes) {
         this.judge = judge;
@@ -40,15 +45,22 @@ final class DeletionsLast {
                     new Deletion(
                             request.version(),
                             world.nodes().stream()
-                                    .filter(node -> node.disk().isForced()
-                                            && Tree.ring(node.disk().version()) == Tree.ring(request.version())
-                                            && node.disk().version() >= request.version())
-                                    .collect(Collectors.toSet())));
+                                    .filter(node -> hasStored(node, request.version()))
+                                    .collect(Collectors.toSet()),
+                            new HashSet<>()));
         }
     }
 
+    /** Outside the majority, a later ring means another copy. */
+    private static boolean hasStored(SimulatedNode node, long version) {
+        long stored = node.disk().version();
+        return node.disk().isForced()
+                && stored >= version
+                && (Tree.ring(stored) == Tree.ring(version) || node.tree().hasConfirmedMajority());
+    }
+
     void diskChanged(SimulatedNode node) {
-        deleted.values().forEach(deletion -> deletion.holders().remove(node));
+        deleted.values().forEach(deletion -> deletion.destroyed().add(node));
     }
 
     /** A replay creates an entry as a change, and an older copy that wins brings it along. */
@@ -74,7 +86,7 @@ final class DeletionsLast {
 
     private void checkDeleted(String path) {
         var deletion = deleted.remove(path);
-        if (deletion != null && !deletion.holders().isEmpty() && !writes.majorityWasOutdated()) {
+        if (deletion != null && !deletion.isDestroyed() && !writes.majorityWasOutdated()) {
             throw judge.violated(Invariant.I24, path + " exists again after a majority has deleted it");
         } else if (deletion != null) {
             judge.gap(Invariant.I24, "the deletion of " + path + " was lost with the databases that had stored it");
