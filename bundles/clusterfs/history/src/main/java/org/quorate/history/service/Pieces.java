@@ -16,8 +16,8 @@ import org.quorate.tree.TemporaryPaths;
  * in pieces. The steps remain, so that every version is still known. Not thread safe.
  */
 final class Pieces {
-    /** Programs write whole buffers. In a smaller file, each append is a version of its own. */
-    private static final int MIN_PIECE_BYTES = 4096;
+    /** Programs write whole buffers. A file of another size is complete, so an append to it is a version of its own. */
+    private static final int BUFFER_BYTES = 4096;
 
     /** The last state of each path, if it is all that a waiting step has changed. */
     private final Map<String, Last> last = new HashMap<>();
@@ -55,7 +55,7 @@ final class Pieces {
                 bytes -= omit(steps, before);
                 unrecorded = before.unrecorded();
             }
-            if (made.put().size() == 1 && made.removed().isEmpty()) {
+            if (made.put().size() == 1 && made.removed().isEmpty() && entry.type() == StoredEntry.FILE) {
                 last.put(placed.path(), new Last(steps.size(), entry, unrecorded));
             }
             bytes += entry.data().length;
@@ -72,7 +72,8 @@ final class Pieces {
     /** Returns whether the same node has appended to the file without a pause. */
     private static boolean continues(StoredEntry next, StoredEntry before) {
         int length = before.data().length;
-        return length >= MIN_PIECE_BYTES
+        return length > 0
+                && length % BUFFER_BYTES == 0
                 && next.data().length > length
                 && next.writer() == before.writer()
                 && Math.abs(next.mtimeSeconds() - before.mtimeSeconds()) <= 1

@@ -78,6 +78,23 @@ class PiecesTest {
     }
 
     @Test
+    void aLineThatIsAppendedToALargeFileIsAVersion() throws Exception {
+        List.of(PIECE + "1\n", PIECE + "1\n2\n").forEach(content -> write("a", content));
+        assertThat(states()).containsExactly("a 8194", "a 8196");
+    }
+
+    @Test
+    void aDirectoryIsNotTemporary() throws Exception {
+        version++;
+        var entry = new StoredEntry(INODE, 0, version, 1, 1000, StoredEntry.DIRECTORY, "d.tmp.1", new byte[0]);
+        var directory = List.of(new PlacedEntry("d.tmp.1", entry));
+        add(directory, List.of());
+        version++;
+        add(List.of(), directory);
+        assertThat(states()).containsExactly("d.tmp.1 0", "d.tmp.1 removed");
+    }
+
+    @Test
     void rewritesAndAppendedLinesAreVersions() throws Exception {
         List.of("", "one\n", "one\ntwo\n", PIECE, "y" + PIECE).forEach(content -> write("a", content));
         assertThat(states()).containsExactly("a 0", "a 4", "a 8", "a 8192", "a 8193");
