@@ -28,12 +28,6 @@ final class OwnPackets {
         return queuedAwaited;
     }
 
-    /** Returns whether a caller waits for packets beyond those that all members are known to have. */
-    boolean awaits(int heldByAll) {
-        awaited &= Sequences.less(heldByAll, awaitedSeq);
-        return awaited;
-    }
-
     /** Records the first transmission of a packet. */
     void sent(int seq) {
         sentAny = true;

@@ -108,7 +108,7 @@ public final class Ring {
             case TimerExpired(var timer) -> expired(timer);
             case RingEvent.Refused(var node) -> refused(node);
             case RingEvent.Submitted(var message, var sequel) -> {
-                watch.submit(message, sequel);
+                path.submit(message, sequel);
                 wake();
             }
             case RingEvent.SubmittedToSynchronise(var message) -> {
@@ -116,14 +116,14 @@ public final class Ring {
                 wake();
             }
             case RingEvent.Synchronised() -> path.synchronised();
-            case RingEvent.Awaited(var messages) -> {
-                watch.awaited(messages);
-                if (lingers() && !watch.gathers(now)) {
+            case RingEvent.Awaited _ -> {
+                path.awaited();
+                if (lingers()) {
                     watch.release(now);
                 }
             }
             case RingEvent.AwaitedUpTo(var seq) -> {
-                if (watch.awaitedUpTo(seq) && lingers()) {
+                if (path.awaitedUpTo(seq) && lingers()) {
                     watch.release(now);
                 }
             }
@@ -356,7 +356,7 @@ public final class Ring {
 
     private void visit(Token token) {
         boolean operational = phase == Phase.OPERATIONAL;
-        watch.visited(now);
+        watch.visited();
         boolean unchanged = path.hold().countUnchanged(token);
         if (!unchanged) {
             disarm(RingTimer.MERGE);
@@ -589,7 +589,7 @@ public final class Ring {
             }
             case HOLD -> {
                 if (phase == Phase.OPERATIONAL) {
-                    watch.heldLongEnough(now);
+                    watch.release(now);
                 }
             }
             case JOIN -> {

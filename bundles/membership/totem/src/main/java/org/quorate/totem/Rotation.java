@@ -98,11 +98,6 @@ final class Rotation {
         return tookNanos;
     }
 
-    /** What a rotation takes, all in all; 0 if it is not known. */
-    long meanNanos() {
-        return meanNanos;
-    }
-
     /** Hardly any rotation took longer, in this ring or, as long as it has not been measured, in the one before. */
     long usualNanos() {
         return usualNanos;

@@ -5,7 +5,7 @@ public enum Sequel {
     /** Unknown: the message is sent as soon as possible. */
     ANY,
 
-    /** A related message follows shortly, so the token should not leave between the two. */
+    /** A related message follows shortly, so the two may share a packet. */
     MESSAGE,
 
     /**

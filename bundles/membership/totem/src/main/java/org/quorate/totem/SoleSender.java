@@ -16,16 +16,9 @@ final class SoleSender {
     /** Local messages since another member last sent. */
     private int streak;
 
-    private boolean newMessages;
-
     /** Returns whether this node has been the only sender for long enough. */
     boolean isEstablished() {
         return streak > THRESHOLD;
-    }
-
-    /** Returns whether new local messages accompany the prepared token. */
-    boolean hasNewMessages() {
-        return newMessages;
     }
 
     void submitted() {
@@ -46,7 +39,6 @@ final class SoleSender {
     int passesOn(int seq) {
         int messages = submitted;
         streak = alone ? streak + messages : 0;
-        newMessages = messages > 0;
         submitted = 0;
         passedOnSeq = seq;
         return messages;

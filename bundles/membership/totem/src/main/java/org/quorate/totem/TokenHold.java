@@ -4,23 +4,17 @@ import org.quorate.totem.frame.Token;
 
 /**
  * Decides whether this node keeps the token or forwards it. The token is <em>held</em> when the ring is idle ({@link IdleHold}). It
- * <em>lingers</em> for about a millisecond when another local message is expected ({@link SoleSender}, {@link FollowUpWait}, {@link
- * WriterBatching}, {@link SendPredictor}). See {@code docs/design/scheduling.md}.
+ * <em>lingers</em> for about a millisecond when another local message is expected ({@link SoleSender}). See {@code docs/design/scheduling.md}.
  */
 final class TokenHold {
     private final OwnPackets own;
     private final IdleHold idle;
     private final SoleSender sender = new SoleSender();
-    private final FollowUpWait followUp = new FollowUpWait();
 
     /** The ring is in recovery, or its services are synchronising. */
     private boolean busy;
 
-    /** A hold cancel was sent or received since the last visit. */
-    private boolean cancelled;
-
     private boolean mayLinger;
-    private boolean mayBatch;
     private boolean mayBeHeld;
     private Location location = Location.ELSEWHERE;
 
@@ -61,41 +55,11 @@ final class TokenHold {
         return mayBeHeld;
     }
 
-    /** Returns whether new local messages accompany the token. */
-    boolean carriesMessages() {
-        return sender.hasNewMessages();
-    }
-
-    /** Returns whether the token may wait for more local writers although one already awaits its acknowledgement. */
-    boolean mayBatch() {
-        return mayBatch;
-    }
-
-    /** Returns whether the token is waiting for an announced message. Hold cancels do not end this wait. */
-    boolean waitsForFollowUp() {
-        return lingers() && followUp.isExpected();
-    }
-
     // ---- events
 
-    /**
-     * Records a message that was queued for the token.
-     *
-     * @param followed whether the sender announces another message
-     */
-    void submitted(boolean followed) {
+    /** Records a message that was queued for the token. */
+    void submitted() {
         sender.submitted();
-        followUp.submitted(followed, waitsForFollowUp());
-    }
-
-    /** Records that the token lingered and no message arrived. */
-    void lingerExpired() {
-        followUp.expired();
-    }
-
-    /** Records a hold cancel, which keeps the token from lingering idly on its next visit. */
-    void cancelled() {
-        cancelled = true;
     }
 
     /** Ends the idle state. */
@@ -121,7 +85,6 @@ final class TokenHold {
         busy = true;
         sender.interrupt();
         idle.release();
-        cancelled = false;
     }
 
     /**
@@ -137,7 +100,6 @@ final class TokenHold {
             sender.visits(token.seq());
         }
         idle.visits(allKnow, own.isLast(token.seq()), representative);
-        cancelled = false;
     }
 
     /** Records the number of new packets that were sent during this visit. */
@@ -148,19 +110,14 @@ final class TokenHold {
     }
 
     /**
-     * Evaluates the policies when the outgoing token is prepared.
+     * Decides whether the token may linger, when the outgoing token is prepared.
      *
      * @param seq the highest sequence number on the ring
      * @param done whether no packet is missing or queued here
      */
     void passesOn(int seq, boolean done) {
         boolean single = sender.passesOn(seq) == 1;
-        boolean sends = sender.hasNewMessages();
-        boolean quiet = done && !busy;
-        boolean expectsMore = followUp.isAnnounced() || single && sender.isEstablished();
-        mayLinger = quiet && !own.isQueuedAwaited() && (sends ? expectsMore : !cancelled);
-        mayBatch = quiet && sends && sender.isEstablished() && !cancelled;
-        followUp.passesOn(mayLinger);
+        mayLinger = done && !busy && !own.isQueuedAwaited() && single && sender.isEstablished();
         own.passesOn();
     }
 
@@ -169,13 +126,12 @@ final class TokenHold {
      *
      * @param fast whether its last rotation was not delayed by a hold
      * @param early whether time to linger remains
-     * @param batching whether more local writers are expected
      * @param needed whether this node needs the token again, to send or to learn that all members have its packets
      */
-    void forwards(Token token, boolean fast, boolean early, boolean batching, boolean needed) {
+    void forwards(Token token, boolean fast, boolean early, boolean needed) {
         if (idle.holdsHere() && fast) {
             location = Location.HELD;
-        } else if (early && (mayLinger || mayBatch && batching)) {
+        } else if (early && mayLinger) {
             location = Location.LINGERING;
         } else {
             location = Location.ELSEWHERE;

@@ -89,7 +89,7 @@ final class TokenPath {
     void submit(byte[] message, Sequel sequel) {
         normal.add(message);
         patient = sequel != Sequel.ANY;
-        hold.submitted(sequel == Sequel.MESSAGE);
+        hold.submitted();
     }
 
     void submitToSynchronise(byte[] message) {
@@ -110,22 +110,12 @@ final class TokenPath {
 
     /** Somebody waits until all have what was submitted last. */
     void awaited() {
-        ownPackets.awaited(hasSentAll());
-    }
-
-    /** Whether nothing that was submitted waits for the token. */
-    boolean hasSentAll() {
-        return queue().isEmpty();
+        ownPackets.awaited(queue().isEmpty());
     }
 
     /** Somebody waits until all have the packets up to this number. Answers whether that is news. */
     boolean awaitedUpTo(int seq) {
         return Sequences.less(heldByAll, seq) && ownPackets.awaitedUpTo(seq);
-    }
-
-    /** Whether somebody here still waits until all have what was said. */
-    boolean awaits() {
-        return ownPackets.awaits(heldByAll);
     }
 
     /** Whether the next visit of the token is waited for: to send, or to know that all have what was sent. */
@@ -300,13 +290,12 @@ final class TokenPath {
      *
      * @param fast whether it came round without having rested anywhere
      * @param early whether it may linger still
-     * @param gathers whether others here are expected to say something that goes with it
      */
-    void forward(Token token, int successor, boolean fast, boolean early, boolean gathers) {
+    void forward(Token token, int successor, boolean fast, boolean early) {
         lastSent = token;
         lastSentTo = successor;
         arrivalProven = false;
-        hold.forwards(token, fast, early, gathers, waits());
+        hold.forwards(token, fast, early, waits());
         if (!hold.lingers() || !patient) {
             closePacket();
         }

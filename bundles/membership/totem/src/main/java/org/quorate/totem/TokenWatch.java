@@ -31,8 +31,6 @@ final class TokenWatch {
     private final List<RingEffect> effects;
     private final Rotation rotation;
     private final RepresentativeHop hop;
-    private final SendPredictor predictor = new SendPredictor();
-    private final WriterBatching batching = new WriterBatching();
     private RingSettings settings;
     private boolean calling;
     private boolean overdue;
@@ -94,14 +92,7 @@ final class TokenWatch {
         return shows;
     }
 
-    void visited(long now) {
-        if (!path.awaits()) {
-            batching.acknowledged(now);
-        }
-        isFound();
-    }
-
-    private void isFound() {
+    void visited() {
         calling = false;
         overdue = false;
     }
@@ -113,10 +104,8 @@ final class TokenWatch {
             effects.add(new Broadcast(new HoldCancel(self, path.ring())));
         }
         sentAtNanos = now;
-        predictor.tokenPasses(hold.carriesMessages(), path.awaits(), now);
-        long until = hold.carriesMessages() ? lingerUntilNanos : expectedNanos(now);
         boolean fast = rotation.tookNanos() < settings.holdNanos() / 2;
-        path.forward(token, successor, fast, now < until, batching.isIncomplete(now));
+        path.forward(token, successor, fast, now < lingerUntilNanos);
         await(now);
         boolean rests = hold.mayBeHeld();
         rotation.left(now, rests);
@@ -126,20 +115,10 @@ final class TokenWatch {
             expect(now);
         }
         if (hold.atHand()) {
-            arm(RingTimer.HOLD, hold.lingers() ? until - now : settings.holdNanos(), now);
+            arm(RingTimer.HOLD, hold.lingers() ? lingerUntilNanos - now : settings.holdNanos(), now);
         } else {
-            batching.tokenLeaves();
             effects.add(new Disarm(RingTimer.HOLD));
         }
-    }
-
-    /**
-     * Until when the token waits for what is about to be said here. It is not kept for much longer than it would take to come
-     * again, as others may have something to send.
-     */
-    private long expectedNanos(long now) {
-        long wait = rotation.meanNanos() + rotation.meanNanos() / 2;
-        return predictor.isDue(now + wait) ? now + wait : now;
     }
 
     /** The first one of a ring, or one that forms it, was sent. */
@@ -162,9 +141,8 @@ final class TokenWatch {
 
     /** The ring is over. */
     void stop() {
-        batching.reset();
         hop.reset();
-        isFound();
+        visited();
         effects.add(new Disarm(RingTimer.TOKEN));
         effects.add(new Disarm(RingTimer.TOKEN_RETRANSMIT));
         effects.add(new Disarm(RingTimer.HOLD));
@@ -223,44 +201,8 @@ final class TokenWatch {
 
     // ---- it rests, or is lost
 
-    /** A message is to be sent. */
-    void submit(byte[] message, Sequel sequel) {
-        path.submit(message, sequel);
-        if (sequel == Sequel.MESSAGE) {
-            batching.writeBegins();
-        }
-    }
-
-    /** So many wait until all have what was submitted last. */
-    void awaited(int programs) {
-        if (path.hasSentAll() && !hold.atHand()) {
-            batching.alreadySent(programs);
-        } else {
-            batching.submitted(programs);
-        }
-        path.awaited();
-        if (path.awaits()) {
-            predictor.awaited();
-        }
-    }
-
-    /** Somebody waits until all have the packets up to this number. Answers whether that is news. */
-    boolean awaitedUpTo(int seq) {
-        boolean news = path.awaitedUpTo(seq);
-        if (news) {
-            predictor.awaited();
-        }
-        return news;
-    }
-
-    /** Whether the token that is here waits for others who will soon have something to say, too. */
-    boolean gathers(long now) {
-        return hold.mayBatch() && batching.isIncomplete(now);
-    }
-
     /** Something is to be sent: an idle ring lets the token go. */
     void wake(long now) {
-        predictor.submitted(now);
         if (held() && !calling) {
             calling = !hold.atHand();
             call();
@@ -271,7 +213,6 @@ final class TokenWatch {
     /** Until the token is here: the call may be lost, and so may the token of a ring at rest. */
     private void call() {
         if (calling) {
-            hold.cancelled();
             hop.cancelled();
             effects.add(new Broadcast(new HoldCancel(self, path.ring())));
         }
@@ -279,20 +220,17 @@ final class TokenWatch {
 
     /** Another node has something to send. */
     void called(long now) {
-        hold.cancelled();
         hop.cancelled();
         if (overdue && now - missedAtNanos >= settings.joinNanos() / 2) {
             missedAtNanos = now; // the caller waits now, however patient this node has become
             retransmit(true, now);
         }
-        if (!hold.waitsForFollowUp()) {
-            letGo(now);
-        }
+        letGo(now);
     }
 
     /** If the token is at hand, what waits here goes with it; else it is expected now, and calls do not put that off. */
     private void letGo(long now) {
-        boolean first = !hold.lingers() || !hold.carriesMessages(); // to have waited for a message shortens nothing
+        boolean first = !hold.lingers();
         var token = path.letGo();
         if (token != null) {
             lingerUntilNanos = first ? now + LINGER_NANOS : lingerUntilNanos;
@@ -332,20 +270,10 @@ final class TokenWatch {
         }
     }
 
-    /** Nothing was said here meanwhile. */
-    void heldLongEnough(long now) {
-        if (hold.lingers()) {
-            predictor.waitExpired();
-            hold.lingerExpired();
-        }
-        release(now);
-    }
-
     /** It goes on as it is. */
     void release(long now) {
         boolean rested = !hold.lingers();
         path.sendAgain();
-        batching.tokenLeaves();
         rotation.left(now, rested);
         expect(now);
     }

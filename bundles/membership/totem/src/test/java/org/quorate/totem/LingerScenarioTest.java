@@ -2,13 +2,11 @@ package org.quorate.totem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.totem.frame.Multicast;
 
 /** A node that alone speaks, one message at a time, finds the token where it left it. */
 class LingerScenarioTest {
@@ -111,9 +109,9 @@ class LingerScenarioTest {
         }
     }
 
-    /** An empty file is made, and then filled, which all are to have: as many rotations as files, and no calls. */
+    /** An empty file is made, and then filled, which all must receive. One rotation brings the token, and one confirms the receipt. */
     @Test
-    void aFileOfWhoSpeaksAloneCostsOneRotation() {
+    void aFileOfWhoSpeaksAloneCostsTwoRotations() {
         var cluster = idle();
         for (int i = -10; i < 0; i++) {
             makeFile(cluster, i);
@@ -122,7 +120,7 @@ class LingerScenarioTest {
         for (int i = 0; i < 100; i++) {
             makeFile(cluster, i);
         }
-        assertThat(tokens).hasValue(100 * NODES);
+        assertThat(tokens).hasValue(2 * 100 * NODES);
     }
 
     private static void makeFile(SimulatedRing cluster, int number) {
@@ -180,7 +178,6 @@ class LingerScenarioTest {
                     .toList();
             var description = "longest waits " + waits + " with pauses of " + thought + " µs";
             assertThat(waits.get(waits.size() / 2)).as(description).isLessThan(2 * ROTATION_MICROS);
-            // The token may wait 1.5 rotations for a message that is due.
             assertThat(waits.getLast()).as(description).isLessThan(3 * ROTATION_MICROS);
         }
     }
@@ -200,91 +197,6 @@ class LingerScenarioTest {
         return programs.stream().mapToLong(program -> program.longest).max().orElseThrow();
     }
 
-    /** What would be two rotations in vain for each is a short wait at one of them, and then all have something to send. */
-    @Test
-    void theTokenComesWhenThoseWhoSpeakInTurnHaveSomethingToSay() {
-        var cluster = idle();
-        for (int i = 0; i < 1000; i++) {
-            makeFile(cluster, i);
-        }
-        for (var node : cluster.alive()) { // the next ring has numbers of its own
-            node.send("last");
-            node.on(new RingEvent.Awaited(1));
-        }
-        cluster.node(1).on(new RingEvent.Reform());
-        cluster.advanceMillis(3000);
-        var programs = IntStream.rangeClosed(1, NODES)
-                .mapToObj(id -> new Program(cluster.node(id)))
-                .toList();
-        var tokens = countTokens(cluster);
-        for (int micros = 0; micros < 200_000; micros++) {
-            for (var program : programs) {
-                program.goOn(micros, 5 * ROTATION_MICROS / 2);
-            }
-            cluster.advanceMicros(1);
-        }
-        int said = programs.stream().mapToInt(program -> program.said).sum();
-        assertThat(tokens.get()).isLessThan(4 * said);
-        assertThat(programs)
-                .allSatisfy(program -> assertThat(program.waited / program.said)
-                        .as("µs from a message to its delivery")
-                        .isLessThan(ROTATION_MICROS / 6));
-    }
-
-    /** The time that it has waited for the first message of a file is not taken from that for the second. */
-    @Test
-    void aFileThatTheTokenHasWaitedForGoesInOnePacket() {
-        var cluster = idle();
-        var writers = IntStream.rangeClosed(1, NODES)
-                .mapToObj(id -> new Writer(cluster.node(id)))
-                .toList();
-        var packets = new HashSet<Integer>();
-        cluster.lossRule = (from, to, packet) -> {
-            if (SimulatedRing.decoded(packet) instanceof Multicast multicast) {
-                packets.add(multicast.seq());
-                writers.get(from - 1).lastSeq = multicast.seq();
-            }
-            return false;
-        };
-        for (int micros = 0; micros < 600_000; micros++) {
-            for (var writer : writers) {
-                writer.goOn(micros);
-            }
-            cluster.advanceMicros(1);
-        }
-        int files = writers.stream().mapToInt(writer -> writer.files).sum();
-        assertThat(files).isGreaterThan(300);
-        assertThat(packets).hasSizeLessThan(files * 11 / 10);
-    }
-
-    /** Makes a file, fills it, waits until all have it, thinks, and makes the next one. Thought and gap together are more than the token lingers. */
-    private static final class Writer {
-        private static final int THOUGHT = 250;
-        private static final int GAP = 800;
-
-        private final SimulatedRing.Node node;
-        private int beginsAt;
-        private int lastSeq;
-        private int files;
-
-        Writer(SimulatedRing.Node node) {
-            this.node = node;
-        }
-
-        void goOn(int micros) {
-            if (micros == beginsAt) {
-                node.send("make", Sequel.MESSAGE);
-            } else if (micros == beginsAt + GAP) {
-                lastSeq = Integer.MAX_VALUE;
-                node.send("fill", Sequel.ANSWER);
-                node.on(new RingEvent.Awaited(1));
-            } else if (micros > beginsAt + GAP && node.executive.ring().heldByAll() >= lastSeq) {
-                files++;
-                beginsAt = micros + THOUGHT;
-            }
-        }
-    }
-
     /** Sends a message, waits for it, thinks, and sends the next one. */
     private static final class Program {
         private final SimulatedRing.Node node;
@@ -292,8 +204,6 @@ class LingerScenarioTest {
         private int sentAt = -1;
         private int nextAt;
         private int longest;
-        private int waited;
-        private int said;
 
         Program(SimulatedRing.Node node) {
             this.node = node;
@@ -305,8 +215,6 @@ class LingerScenarioTest {
                 sentAt = micros;
             } else if (sentAt >= 0 && hasHeardItself()) {
                 longest = Math.max(longest, micros - sentAt);
-                waited += micros - sentAt;
-                said++;
                 sentAt = -1;
                 nextAt = micros + thought;
             }

@@ -45,26 +45,12 @@ class OpenPacketScenarioTest {
     }
 
     @Test
-    void othersWaitForWhatFollowsUntilNothingHasTwiceInARow() {
-        assertThat(othersWait(false)).isTrue();
-        assertThat(othersWait(true)).isTrue();
-        assertThat(othersWait(false)).isTrue();
-        assertThat(othersWait(false)).isTrue();
-        assertThat(othersWait(false)).isFalse();
-    }
-
-    /** Whether the token stays, though another node calls for it, after a message that says that one more follows. */
-    private boolean othersWait(boolean follows) {
+    void othersDoNotWaitForWhatFollows() {
         letTheTokenRestAtTheSpeaker();
         speaker.send("a", Sequel.MESSAGE);
         cluster.node(2).send("other");
         cluster.advanceMicros(700);
-        boolean waits = !cluster.node(2).delivered.contains("2:other");
-        if (follows) {
-            speaker.send("b", Sequel.ANSWER);
-            speaker.on(new RingEvent.Awaited(1));
-        }
-        return waits;
+        assertThat(cluster.node(2).delivered).containsExactly("1:a", "2:other");
     }
 
     @Test

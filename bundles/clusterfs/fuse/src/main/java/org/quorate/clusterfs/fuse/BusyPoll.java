@@ -20,20 +20,11 @@ final class BusyPoll {
     /** Maximum undisturbed time that is credited against a pause, so that an occasional garbage collection does not stop polling. */
     private static final long CREDIT_NANOS = Duration.ofMillis(400).toNanos();
 
-    /** Multiplies the polling time while a change is pending, because its caller continues only after a token rotation. */
-    private static final int ROTATION_FACTOR = 5;
-
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
-
-    /** After this many consecutive changes outlast the poll, the reader sleeps during changes until one is faster. */
-    private static final int MAX_SLOW_CHANGES = 4;
 
     private final long limitNanos;
     private final LongSupplier nanos;
     private long pausedUntilNanos;
-    private boolean awaitsChange;
-    private long sinceNanos;
-    private int slow;
 
     BusyPoll(Duration limit, LongSupplier nanos) {
         this.limitNanos = limit.toNanos();
@@ -44,34 +35,23 @@ final class BusyPoll {
     /**
      * Returns when a request is available or when the reader should sleep.
      *
-     * @param changing whether a caller waits for a change
+     * @param changing whether a caller waits for a change. The reader then sleeps, because the change needs the processor.
      */
     void await(BooleanSupplier request, boolean changing) {
         long began = nanos.getAsLong();
-        awaitsChange = changing;
-        sinceNanos = began;
-        if (began - pausedUntilNanos >= 0 && !(changing && slow == MAX_SLOW_CHANGES)) {
-            poll(request, began, changing ? ROTATION_FACTOR * limitNanos : limitNanos);
-        }
-    }
-
-    /** Records the arrival of a request, whether the reader polled or slept. */
-    void requested() {
-        if (awaitsChange) {
-            awaitsChange = false;
-            boolean quick = nanos.getAsLong() - sinceNanos <= ROTATION_FACTOR * limitNanos;
-            slow = quick ? 0 : Math.min(slow + 1, MAX_SLOW_CHANGES);
+        if (!changing && began - pausedUntilNanos >= 0) {
+            poll(request, began);
         }
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // nothing but speed depends on the scheduler
-    private void poll(BooleanSupplier request, long began, long maxNanos) {
+    private void poll(BooleanSupplier request, long began) {
         long took = 0;
-        while (took < maxNanos && !request.getAsBoolean()) {
+        while (took < limitNanos && !request.getAsBoolean()) {
             Thread.yield();
             took = nanos.getAsLong() - began;
         }
-        if (took > maxNanos + DISPLACED_NANOS) {
+        if (took > limitNanos + DISPLACED_NANOS) {
             long served = Math.min(began - pausedUntilNanos, CREDIT_NANOS);
             pausedUntilNanos = began + took + Math.min(PAUSE_FACTOR * took - served, MAX_PAUSE_NANOS);
         }

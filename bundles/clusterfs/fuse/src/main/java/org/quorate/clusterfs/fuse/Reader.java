@@ -69,7 +69,6 @@ final class Reader implements Runnable {
             while (!stopped) {
                 int length = device.read(buffer);
                 if (length >= 0) {
-                    polling.requested();
                     serve(buffer, length);
 
                     polling.await(() -> stopped || device.isReadable(buffer), replies.areAwaited());

@@ -65,9 +65,8 @@ public final class TreeMount {
                 name = "Poll",
                 min = "0",
                 max = "1000",
-                description =
-                        "Microseconds that a reader thread busy-polls after a request if a processor is idle; five"
-                                + " times as long while a write is in progress. 0 disables polling.")
+                description = "Microseconds that a reader thread busy-polls after a request if a processor is idle and"
+                        + " no write is in progress. 0 disables polling.")
         int poll_microseconds() default 100;
 
         @AttributeDefinition(

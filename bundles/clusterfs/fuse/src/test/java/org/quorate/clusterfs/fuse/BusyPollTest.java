@@ -35,21 +35,8 @@ class BusyPollTest {
     }
 
     @Test
-    void whileAChangeIsUnderWayItGoesOnForLonger() {
-        assertThat(looksInVain(polling, 10, true)).isEqualTo(50);
-        assertThat(looksInVain(polling(0), 10, true)).isZero();
-    }
-
-    @Test
-    void itSleepsThroughChangesThatTakeLongerThanThatUntilOneIsQuick() {
-        for (int i = 0; i < 4; i++) {
-            assertThat(looksDuringAChange(501)).isEqualTo(50);
-        }
-        assertThat(looksDuringAChange(501)).isZero();
-        assertThat(looksInVain(polling, 10)).as("between changes").isEqualTo(10);
-        polling.requested();
-        assertThat(looksDuringAChange(500)).isZero();
-        assertThat(looksDuringAChange(501)).isEqualTo(50);
+    void itDoesNotPollDuringAChange() {
+        assertThat(looksInVain(polling, 10, true)).isZero();
     }
 
     @Test
@@ -70,14 +57,6 @@ class BusyPollTest {
 
     private BusyPoll polling(long limitMicros) {
         return new BusyPoll(Duration.ofNanos(1000 * limitMicros), () -> 1000 * micros.get());
-    }
-
-    private int looksDuringAChange(long tookMicros) {
-        long end = micros.get() + tookMicros;
-        int looks = looksInVain(polling, 10, true);
-        micros.set(end);
-        polling.requested();
-        return looks;
     }
 
     private int looksInVain(BusyPoll by, long microsEach) {
