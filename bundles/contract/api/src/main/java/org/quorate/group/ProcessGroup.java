@@ -74,6 +74,11 @@ public interface ProcessGroup extends AutoCloseable {
         task.run();
     }
 
+    /** Returns whether {@link #whenHeldByAll} waits for the other ring members, instead of running its task immediately. */
+    default boolean tracksReceipt() {
+        return false;
+    }
+
     /**
      * Runs a non-blocking task, on any thread, once the messages delivered to this process so far have left this node.
      * The task runs immediately unless the provider briefly delays transmission because other local senders are about

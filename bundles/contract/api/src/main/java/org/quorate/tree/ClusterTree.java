@@ -168,9 +168,10 @@ public interface ClusterTree {
 
     /**
      * Waits until a file is stored as it is now. Only an empty file and a file with a temporary name, {@code NAME.tmp.DIGITS}, need this:
-     * their changes are acknowledged before they are stored. A {@link #rename} stores them too.
+     * their changes are acknowledged before they are stored. A {@link #rename} stores them too. For a directory, waits for the files in it.
      *
-     * <p>If a crash or partition has lost content of a temporary file, both calls remove the file and fail with {@link TreeError#EIO}.
+     * <p>If a crash or partition has lost content of a temporary file, both calls fail with {@link TreeError#EIO} until the file is
+     * written anew. The rename also removes it.
      */
     default CompletableFuture<Long> fsync(String path) {
         return sync();

@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.fuse;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ import org.quorate.clusterfs.fuse.protocol.Request;
 import org.quorate.clusterfs.fuse.protocol.Response;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
+import org.quorate.tree.TemporaryPaths;
 import org.quorate.tree.TreeEntry;
 import org.quorate.tree.TreeEntry.Kind;
 import org.quorate.tree.TreeException;
@@ -66,7 +68,7 @@ final class FileChanges {
             return new Response.Failed(Errno.EACCES);
         }
         try {
-            if (truncates && entry.size() > 0 && entry.inode() >= 0) {
+            if (truncates && (entry.size() > 0 || TemporaryPaths.contains(entry.name())) && entry.inode() >= 0) {
                 long stamp = tree.contentStamp(entry.inode());
                 return opened(new OpenFile(entry, tree.content(entry.inode()), Replacement.AT_WRITE_OR_CLOSE, stamp));
             }
@@ -103,9 +105,13 @@ final class FileChanges {
     /** Returns the answer once the file is stored. If it is gone, its former path tells whether it was deleted or lost. */
     static CompletableFuture<Response> fsync(ClusterTree tree, OpenFile file, Response answer) {
         var entry = file.entry();
-        return tree.path(entry.inode())
-                .or(() -> TreeChanges.path(tree, NodeView.node(entry.parent()), entry.name()))
-                .map(path -> TreeChanges.after(Prompt.promise(() -> tree.fsync(path)), () -> answer))
+        var path =
+                tree.path(entry.inode()).or(() -> TreeChanges.path(tree, NodeView.node(entry.parent()), entry.name()));
+        return fsync(tree, path, answer);
+    }
+
+    static CompletableFuture<Response> fsync(ClusterTree tree, Optional<String> path, Response answer) {
+        return path.map(known -> TreeChanges.after(Prompt.promise(() -> tree.fsync(known)), () -> answer))
                 .orElseGet(() -> TreeChanges.now(answer));
     }
 
@@ -230,10 +236,12 @@ final class FileChanges {
      * change, unless it becomes shorter: then it is cut first, so that readers never see the end of the old behind the new.
      */
     private CompletableFuture<Long> replace(ClusterTree tree, String path, long inode, byte[] content) {
-        if (size(tree, inode) <= content.length) {
+        boolean temporary =
+                TemporaryPaths.contains(path); // emptied, so that an earlier loss of content no longer counts
+        if (!temporary && size(tree, inode) <= content.length) {
             return write(tree, path, inode, 0, content);
         }
-        var cut = truncate(tree, path, inode, content.length);
+        var cut = truncate(tree, path, inode, temporary ? 0 : content.length);
         return content.length == 0 ? cut : TreeChanges.then(cut, () -> write(tree, path, inode, 0, content));
     }
 

@@ -64,7 +64,7 @@ final class Requests {
             case Request.Open open -> read(open.node(), tree -> files.open(tree, open));
             case Request.Write write -> trees.with(tree -> files.write(tree, write));
             case Request.Flush(long _, long handle) -> settle(handle);
-            case Request.Synchronize(long _, long handle) -> synchronize(handle);
+            case Request.Synchronize(long node, long handle) -> synchronize(node, handle);
             case Request.Release(long _, long handle) -> {
                 handles.releaseFile(handle);
                 yield now(Response.DONE);
@@ -95,10 +95,9 @@ final class Requests {
         return !file.truncatesAtClose() ? now(Response.DONE) : trees.with(tree -> files.settle(tree, handle));
     }
 
-    /** The changes of a directory are stored when they are acknowledged. */
-    private CompletableFuture<Response> synchronize(long handle) {
+    private CompletableFuture<Response> synchronize(long node, long handle) {
         if (handles.directory(handle) != null) {
-            return now(Response.DONE);
+            return trees.with(tree -> FileChanges.fsync(tree, tree.path(NodeView.inode(node)), Response.DONE));
         }
         var file = handles.file(handle);
         return settle(handle)

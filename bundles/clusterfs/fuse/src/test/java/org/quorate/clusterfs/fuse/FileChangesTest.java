@@ -42,10 +42,22 @@ class FileChangesTest {
     }
 
     @Test
-    void fsyncOfADirectorySucceeds() {
+    void aTemporaryFileThatIsOverwrittenBeginsAnew() {
+        fs.put("f.tmp.1", "");
+        long handle = fs.open("f.tmp.1", O_WRONLY | O_TRUNC);
+        fs.tree.takeChanges();
+        assertThat(fs.write("f.tmp.1", handle, 0, "new", O_WRONLY)).isEqualTo(new Response.Written(3));
+        assertThat(fs.tree.takeChanges()).containsExactly("truncate f.tmp.1", "write f.tmp.1");
+    }
+
+    @Test
+    void fsyncOfADirectoryWaitsForTheTree() {
+        fs.put("f.tmp.1", "new");
+        fs.tree.takeChanges();
         var opened = (Response.Opened) fs.ask(new Request.OpenDirectory(fs.node("")));
         assertThat(fs.ask(new Request.Synchronize(fs.node(""), opened.handle())))
                 .isEqualTo(Response.DONE);
+        assertThat(fs.tree.takeChanges()).containsExactly("sync");
     }
 
     @Test

@@ -58,6 +58,16 @@ public final class Acknowledgements<R> {
         pending.received = true;
     }
 
+    /** Lets all pending requests wait for the disks, because a member that has left may not have received their changes. */
+    public void membersChanged() {
+        var all = Stream.concat(stored.stream(), unstored.stream())
+                .sorted(Comparator.comparingLong(pending -> pending.serial))
+                .toList();
+        unstored.clear();
+        stored.clear();
+        stored.addAll(all);
+    }
+
     /** Settles the received changes. Call it only while the local copy is known to be the group's. */
     public Decision<R> decide(boolean quorate, long durableVersion) {
         var decision = new Decision<R>(new ArrayList<>(), new ArrayList<>());

@@ -91,7 +91,8 @@ final class Changes {
                         : "only synchronized members apply and send changes";
                 state.tree = applied.after();
                 locks.follow(applied, effects.now().nanos());
-                var guarantee = Guarantee.of(change, applied.before(), state.members.size() == 1);
+                var guarantee = Guarantee.of(
+                        change, applied.before(), state.members.size() == 1, state.votes.hasAll(state.members));
                 effects.add(new ReplicaEffect.Made(own, frame.count(), change, applied, guarantee));
                 durability.applied(change, guarantee, sender, effects);
                 survivorship.applied(applied, effects);

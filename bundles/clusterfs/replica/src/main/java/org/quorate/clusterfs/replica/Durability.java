@@ -189,6 +189,9 @@ final class Durability {
             return;
         }
         reports.put(state.self, new Report(checkpoint.version(), checkpoint.merging()));
+        if (divergence.isTracking()) {
+            sent.announceUpTo(checkpoint.version()); // for Divergence.sharedWith on the other members
+        }
         sent.flushed(checkpoint, effects);
     }
 

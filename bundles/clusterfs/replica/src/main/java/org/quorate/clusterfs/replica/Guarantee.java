@@ -34,20 +34,22 @@ public enum Guarantee {
      *
      * @param before the copy to which the change is applied
      * @param alone whether the group has one member. Only its disk can then keep a change through a crash.
+     * @param complete whether all configured nodes are members
      */
-    static Guarantee of(Change change, Tree before, boolean alone) {
+    static Guarantee of(Change change, Tree before, boolean alone, boolean complete) {
         if (isImmediate(change)) {
             return APPLIED;
         }
-        // Safe: a lost release only makes the next holder wait. LockTimers covers a lost renewal.
-        return !alone && releasesOrRenews(change, before) ? RECEIVED : STORED;
+        return !alone && releasesOrRenews(change, before, complete) ? RECEIVED : STORED;
     }
 
-    private static boolean releasesOrRenews(Change change, Tree before) {
+    private static boolean releasesOrRenews(Change change, Tree before, boolean complete) {
         var path = switch (change) {
+            // Safe: a lost release only makes the next holder wait.
             case Change.Delete delete -> delete.path();
             case Change.Unlock unlock -> unlock.path();
-            case Change.SetTime touch -> touch.path();
+            // Safe: each node restarts the lock's timer, either for the renewal or because it lost that in a crash.
+            case Change.SetTime touch when complete -> touch.path();
             default -> "";
         };
         var lock = Paths.isLock(path) ? before.find(path) : null;

@@ -37,7 +37,7 @@ final class LockTimers {
         entries.forEach(entry -> changed(entry, nowNanos));
     }
 
-    /** Notes that a majority can continue without this node. */
+    /** Notes that this node has left the group, so that it discards changes which it has received. */
     void mayMissRenewals() {
         missedRenewals = true;
     }

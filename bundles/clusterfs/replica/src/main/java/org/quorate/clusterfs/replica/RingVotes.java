@@ -79,11 +79,6 @@ public record RingVotes(
         return present >= majority();
     }
 
-    /** Returns whether the nodes other than these members have more than half of all configured votes. */
-    boolean leavesMajority(Collection<Member> members) {
-        return votesOf(others(members.stream().map(Member::nodeId).collect(Collectors.toSet()))) >= majority();
-    }
-
     /** Returns whether these nodes and the device have more than half of all votes, so that no other partition can. */
     boolean isExclusive(Set<Integer> nodes) {
         int present = votesOf(nodes) + (device == Device.FOR ? deviceVotes : 0);

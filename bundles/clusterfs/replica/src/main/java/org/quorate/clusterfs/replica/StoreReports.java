@@ -138,9 +138,14 @@ final class StoreReports {
         }
     }
 
+    /** Announces the next flushes to all members, until one has this version. */
+    void announceUpTo(long version) {
+        requiredVersion = Math.max(requiredVersion, version);
+    }
+
     /** Announces a version that a member has requested, now or when it is stored. */
     void requested(long version, Effects effects) {
-        requiredVersion = Math.max(requiredVersion, version);
+        announceUpTo(version);
         if (state.isSynced() && stored != null && announcedVersion < Math.min(version, stored.version())) {
             announce(stored, Kind.ANNOUNCEMENT, effects);
         }

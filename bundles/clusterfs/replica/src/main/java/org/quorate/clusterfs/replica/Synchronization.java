@@ -102,9 +102,6 @@ final class Synchronization {
         if (!changed.joined().isEmpty()) {
             renames.contested();
         }
-        if (state.votes.leavesMajority(staying)) {
-            locks.mayMissRenewals();
-        }
         divergence.sharedWith(durability.storedVersions(), effects);
         divergence.remaining(staying, effects);
         var why = changed.members().stream().map(Member::toString).collect(Collectors.joining(", ", "members ", ""));

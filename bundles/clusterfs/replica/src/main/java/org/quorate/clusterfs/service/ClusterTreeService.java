@@ -674,7 +674,18 @@ public final class ClusterTreeService implements ClusterTree {
         List<Operation> steps = lock == null || !lock.isDirectory()
                 ? List.of(change)
                 : List.of(new Operation.RequestUnlock(lock.checksum(), path), change);
-        return submit("touch " + path, Admission.path(path, virtual), steps, null);
+        var touched = submit("touch " + path, Admission.path(path, virtual), steps, null);
+        // Without receipts, only the members' disks show that a node that renews a lock is not cut off.
+        if (!Paths.isLock(path) || host.tracksReceipt()) {
+            return touched;
+        }
+        var stored = forCaller(this::sync);
+        return touched.thenCompose(version -> stored.get().thenApply(_ -> version));
+    }
+
+    /** Prepares a later step of the current call. For a non-blocking caller it can run on the ring thread, which must not wait. */
+    private static Supplier<CompletableFuture<Long>> forCaller(Supplier<CompletableFuture<Long>> step) {
+        return Prompt.isPromised() ? () -> Prompt.promise(step) : step;
     }
 
     /**
@@ -696,18 +707,32 @@ public final class ClusterTreeService implements ClusterTree {
 
     @Override
     public CompletableFuture<Long> fsync(String path) {
-        var file = host.tree().find(path);
-        boolean unstored = file != null && (file.size() == 0 || Paths.isTemporary(path)) && !host.isDurable(file);
+        var failure = forCaller(() -> failIncomplete(path));
         // A sync ends with the copy of the group, so a loss is known by then.
-        return (unstored ? sync() : unchanged())
+        return (isUnstored(host.tree(), path) ? sync() : unchanged())
                 .thenCompose(version ->
-                        host.isIncomplete(path) ? removeIncomplete(path) : CompletableFuture.completedFuture(version));
+                        host.isIncomplete(path) ? failure.get() : CompletableFuture.completedFuture(version));
     }
 
-    private CompletableFuture<Long> removeIncomplete(String path) {
-        // This may be the ring thread, which must not wait for the send queue.
-        return Prompt.promise(() -> delete(path))
-                .handle((_, _) -> Errors.of(Errno.EIO, "fsync " + path, Errors.CONTENT_LOST))
+    private boolean isUnstored(Tree tree, String path) {
+        var entry = tree.find(path);
+        if (entry != null && entry.isDirectory()) {
+            return quorate() && tree.children(entry.inode()).stream().anyMatch(this::isUnstored);
+        }
+        return entry != null && isUnstored(entry);
+    }
+
+    private boolean isUnstored(Entry entry) {
+        return !host.isDurable(entry) && (entry.size() == 0 || Paths.isTemporary(entry.path()));
+    }
+
+    /** A missing file is created first. Otherwise a writer that ignores the error would create it, and publish only its last pieces. */
+    private CompletableFuture<Long> failIncomplete(String path) {
+        List<Operation> create = List.of(new Operation.Make(new Change.Create(path)));
+        var present = host.tree().find(path) != null
+                ? unchanged()
+                : submit("create " + path, null, create, null, _ -> host.continued(path));
+        return present.handle((_, _) -> Errors.of(Errno.EIO, "fsync " + path, Errors.CONTENT_LOST))
                 .thenCompose(CompletableFuture::failedFuture);
     }
 

@@ -8,8 +8,7 @@ import org.quorate.tree.TreeException;
 final class Errors {
     static final String NO_QUORUM = "no quorum";
 
-    static final String CONTENT_LOST =
-            "the temporary file lost content in a crash or partition, and was removed; write it again";
+    static final String CONTENT_LOST = "the temporary file lost content in a crash or partition; write it again";
 
     private Errors() {}
 

@@ -312,6 +312,13 @@ final class Outbox {
         decide(applied.request().isPrompt());
     }
 
+    /** See {@link Acknowledgements#membersChanged}. */
+    void membersChanged() {
+        synchronized (acknowledgements) {
+            acknowledgements.membersChanged();
+        }
+    }
+
     /** Sets the version up to which changes may be acknowledged. It counts from the next {@link #decide}. */
     void durableUpTo(long version) {
         durableVersion = version;

@@ -88,6 +88,7 @@ final class ReplicaHost {
     private final Replica replica;
     private final VersionMark mark;
     private final CapacityWarning capacity;
+    private volatile boolean tracksReceipt;
     private final Health health;
     private final VotingRight votingRight;
     private final ScheduledExecutorService timer;
@@ -263,6 +264,17 @@ final class ReplicaHost {
     /** Returns whether a temporary file lacks content that this node has acknowledged. */
     boolean isIncomplete(String path) {
         return temporaryFiles.isIncomplete(path);
+    }
+
+    /** Keeps a temporary file incomplete although it was created again. */
+    void continued(String path) {
+        temporaryFiles.continued(path);
+        var _ = writeJournal();
+    }
+
+    /** Returns whether the engine can tell when all ring members have received a change. */
+    boolean tracksReceipt() {
+        return tracksReceipt;
     }
 
     /** Returns whether an entry is known to be on the disks of a quorum. */
@@ -452,6 +464,10 @@ final class ReplicaHost {
     }
 
     private void handle(Session from, ReplicaEvent event) {
+        if (event instanceof ReplicaEvent.MembershipChanged) {
+            tracksReceipt = from.group().tracksReceipt();
+            outbox.membersChanged();
+        }
         perform(from, replica.on(event, now()));
         if (replica.mode() != Mode.SYNCED) {
             text = replica.text();
@@ -587,14 +603,14 @@ final class ReplicaHost {
             listeners.applied(applied);
             store(applied.after(), applied.put(), applied.removed());
         }
-        boolean unstored = temporaryFiles.made(made);
+        var journaled = temporaryFiles.made(made) ? writeJournal() : null;
         var request = made.own() ? outbox.delivered(made.count()) : null;
         if (request != null && request.made(applied)) {
             // The last message of a request has its strongest guarantee.
             if (made.guarantee() != Guarantee.APPLIED) {
                 outbox.awaitAcknowledgement(of.group(), request, applied.after().version(), made.guarantee());
-            } else if (unstored) {
-                completeAfterJournal(request);
+            } else if (journaled != null) {
+                completeAfter(journaled, request);
             } else {
                 answered.add(request);
             }
@@ -609,8 +625,8 @@ final class ReplicaHost {
         recorders.made(applied, members.size() == 1, request);
     }
 
-    private void completeAfterJournal(Request request) {
-        var _ = writeJournal().whenComplete((_, failure) -> {
+    private static void completeAfter(CompletableFuture<Void> journaled, Request request) {
+        var _ = journaled.whenComplete((_, failure) -> {
             if (failure == null) {
                 request.complete();
             } else {

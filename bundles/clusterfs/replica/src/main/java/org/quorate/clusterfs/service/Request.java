@@ -1,5 +1,6 @@
 package org.quorate.clusterfs.service;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,8 @@ import org.quorate.tree.Prompt;
  */
 @SuppressWarnings("deprecation") // scheduling hints are deprecated for plugins only
 final class Request {
+    private static final System.Logger LOG = System.getLogger(Request.class.getName());
+
     private final String what;
     private final List<Operation> operations;
     private final @Nullable String temporary;
@@ -240,6 +243,7 @@ final class Request {
             rejected |= lost;
         }
         if (lost) {
+            LOG.log(Level.WARNING, "clusterfs: {0} was refused, and the file removed: {1}", what, Errors.CONTENT_LOST);
             refuse(Errno.EIO, Errors.CONTENT_LOST);
         } else if (result == null) {
             if (future.complete(version) && metrics != null) {

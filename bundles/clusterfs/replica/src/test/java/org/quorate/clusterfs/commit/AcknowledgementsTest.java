@@ -55,4 +55,14 @@ class AcknowledgementsTest {
         acknowledgements.forget("write"::equals);
         assertThat(acknowledgements.oldest()).contains("later");
     }
+
+    @Test
+    void aRenewalWaitsForTheDisksIfAMemberLeavesFirst() {
+        var renewal = acknowledgements.applied("renewal", 8, Guarantee.RECEIVED);
+        acknowledgements.membersChanged();
+        acknowledgements.received(write);
+        acknowledgements.received(renewal);
+        assertThat(acknowledgements.decide(true, 7).acknowledged()).containsExactly("write");
+        assertThat(acknowledgements.decide(true, 8).acknowledged()).containsExactly("renewal");
+    }
 }

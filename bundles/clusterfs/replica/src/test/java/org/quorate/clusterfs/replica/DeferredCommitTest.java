@@ -83,6 +83,20 @@ class DeferredCommitTest {
         assertThat(group.pass(3).nodes.values()).flatMap(node -> node.sent).isEmpty();
     }
 
+    /** Each member records how much of the others' branches it has, so that a restored node does not replay that again. */
+    @Test
+    void aGroupWithoutAMajorityAnnouncesWhatItStores() {
+        var group = cluster(1, 2, 3, 4, 5);
+        group.parts(0, 0, 1, 1, 1);
+        group.forceQuorum(1, 2);
+        apply(group.pass(10), 1, new Mkdir("rescue"));
+        assertThat(group.node(1).sent.getLast())
+                .isInstanceOfSatisfying(
+                        Frame.Stored.class,
+                        report -> assertThat(report.version())
+                                .isEqualTo(group.node(1).tree().version()));
+    }
+
     @Test
     void thePreviousReleaseGetsAnnouncementsForAllThatItAwaits() {
         var group = SimulatedGroup.of(1, 2, 3).configured();
@@ -98,23 +112,15 @@ class DeferredCommitTest {
         }
     }
 
+    /** The absent node would expire the lock early if the others lost the renewal in a crash. */
     @Test
-    void aRenewalCountsAlthoughTheOnlyRemainingWitnessHasLostIt() {
+    void aRenewalIsStoredWhileANodeIsAbsent() {
         var group = cluster(1, 2, 3);
         apply(group, 3, new Mkdir(LOCK));
         group.parts(0, 1, 1);
         group.pass(100).node(2).stalled = true;
         assertThat(isAcknowledged(group, 3, new SetTime(LOCK, Integer.MAX_VALUE)))
-                .isTrue();
-        group.node(2).crash();
-        group.node(2).stalled = false;
-        group.parts(0, 0, 1);
-        group.node(2).start();
-
-        askForRemoval(group.pass(30));
-        assertThat(group.node(1).tree().find(LOCK)).as("30 s after the renewal").isNotNull();
-        askForRemoval(group.pass(100));
-        assertThat(group.node(1).tree().find(LOCK)).isNull();
+                .isFalse();
     }
 
     @Test

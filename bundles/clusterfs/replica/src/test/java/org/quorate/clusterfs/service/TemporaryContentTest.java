@@ -92,7 +92,54 @@ class TemporaryContentTest {
         restarted.close();
         var again = nodes.load(1, restarted.store).quorate(true).join();
         assertThat(error(again.tree.fsync(TEMPORARY))).isEqualTo(TreeError.EIO);
+        assertThat(error(again.tree.rename(TEMPORARY, "a.cfg"))).isEqualTo(TreeError.EIO);
         assertThat(again.has(TEMPORARY)).isFalse();
+    }
+
+    /** The mount calls fsync before it creates a file for an append. */
+    @Test
+    void aWriterThatIgnoresTheFirstErrorPublishesNothing() throws Exception {
+        var restarted = crashAfterWriting("first ");
+        assertThat(error(restarted.tree.fsync(TEMPORARY))).isEqualTo(TreeError.EIO);
+        if (!restarted.has(TEMPORARY)) {
+            done(restarted.tree.create(TEMPORARY));
+        }
+        done(restarted.tree.write(TEMPORARY, 0, bytes("third")));
+        assertThat(error(restarted.tree.rename(TEMPORARY, "a.cfg"))).isEqualTo(TreeError.EIO);
+        assertThat(restarted.text("a.cfg")).isEqualTo("old");
+    }
+
+    @Test
+    void fsyncOfADirectoryStoresItsFiles() throws Exception {
+        done(node.tree.mkdir("d"));
+        node.store.hold();
+        done(node.tree.create("d/" + TEMPORARY));
+        done(node.tree.write("d/" + TEMPORARY, 0, bytes("new")));
+        var synced = node.tree.fsync("d");
+        boolean early = synced.isDone();
+        node.store.release();
+        assertThat(early).isFalse();
+        done(synced);
+        assertThat(node.store.load()).anyMatch(row -> Arrays.equals(row.data(), bytes("new")));
+    }
+
+    /** The engine may deliver a node's own message although the node is cut off. */
+    @Test
+    void aRenewalIsStoredIfTheEngineDoesNotConfirmReceipt() throws Exception {
+        node.configured(2).ring(1, 2).quorate(true);
+        var second = nodes.start(2).configured(2).ring(1, 2).quorate(true);
+        second.until(joined ->
+                joined.has(TEMPORARY) && joined.tree.status().members().size() == 2);
+        done(node.tree.mkdir("priv"));
+        done(node.tree.mkdir("priv/lock"));
+        done(node.tree.mkdir("priv/lock/a"));
+        node.store.hold();
+        var renewed = node.tree.touch("priv/lock/a", Integer.MAX_VALUE);
+        done(node.tree.delete("priv/lock/a"));
+        boolean early = renewed.isDone();
+        node.store.release();
+        assertThat(early).isFalse();
+        done(renewed);
     }
 
     @Test

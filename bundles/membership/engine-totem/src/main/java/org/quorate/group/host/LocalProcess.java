@@ -224,6 +224,11 @@ final class LocalProcess implements ProcessGroup, CpgListener, PendingWakeups.Ta
     }
 
     @Override
+    public boolean tracksReceipt() {
+        return true;
+    }
+
+    @Override
     public void whenHeldByAll(Runnable task) {
         assert calling.isHeldByCurrentThread() : "only a callback of this group can query what was delivered";
         boolean taken = Thread.currentThread() != thread;

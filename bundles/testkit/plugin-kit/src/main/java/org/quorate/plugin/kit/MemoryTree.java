@@ -335,12 +335,20 @@ public class MemoryTree implements ClusterTree {
         return submit("sync", Optional.empty());
     }
 
-    /** As on a node, only an existing temporary file needs a {@link #sync}. */
+    /** As on a node, only an existing temporary file, or a directory that contains one, needs a {@link #sync}. */
     @Override
     public CompletableFuture<Long> fsync(String path) {
-        return TemporaryPaths.contains(path) && has(path)
-                ? sync()
-                : CompletableFuture.completedFuture(status().version());
+        return hasTemporary(path) ? sync() : CompletableFuture.completedFuture(status().version());
+    }
+
+    private boolean hasTemporary(String path) {
+        try {
+            var entry = entry(path);
+            var files = entry.kind() == TreeEntry.Kind.DIRECTORY ? list(entry.inode()) : List.of(entry);
+            return files.stream().anyMatch(file -> TemporaryPaths.contains(file.name()));
+        } catch (TreeException _) {
+            return false;
+        }
     }
 
     private Optional<Errno> checkPath(String path) {

@@ -100,7 +100,9 @@ final class FileUpdates {
 
         private void answered(Optional<Errno> error) {
             waiting = false;
-            if (error.equals(Optional.of(Errno.EACCES))) { // no quorum, so nothing was applied
+            // Without quorum nothing was applied. The outcome of a rename that timed out is unknown, but repeating it
+            // does no harm.
+            if (error.equals(Optional.of(Errno.EACCES)) || (step > PIECES && error.equals(Optional.of(Errno.EBUSY)))) {
                 world.after(World.SECOND, this::proceed);
             } else if (error.isEmpty() && step++ <= PIECES) {
                 if (step > 1) {

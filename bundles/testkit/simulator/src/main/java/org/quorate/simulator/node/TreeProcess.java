@@ -307,6 +307,9 @@ public final class TreeProcess implements CpgListener {
         var core = replica;
         if (core != null && inGroup) {
             followVotes();
+            if (event instanceof ReplicaEvent.MembershipChanged) {
+                acknowledgements.membersChanged();
+            }
             perform(core.on(event, now()));
             configuration.look(core.tree());
             followCompleteness();

@@ -44,14 +44,14 @@ class HaMutantTest {
                         "TWO_NODE",
                         "BROKEN_LINK",
                         HaInvariant.ONE_NODE,
-                        4),
+                        8),
                 argumentSet(
                         "no startup fencing with a quorum device",
                         NO_STARTUP_FENCING,
                         "QDEVICE",
                         "BROKEN_LINK,POWER_LOSS",
                         HaInvariant.ONE_NODE,
-                        390),
+                        431),
                 argumentSet(
                         "no startup fencing with lowered expected votes",
                         NO_STARTUP_FENCING,

@@ -2,6 +2,8 @@ package org.quorate.simulator.mutant;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.quorate.simulator.FaultClass;
 import org.quorate.simulator.Plan;
 import org.quorate.simulator.Reproduction;
 import org.quorate.simulator.Simulator;
@@ -22,9 +24,18 @@ final class Hunt {
 
     /** Like {@link #firstFailure}, but starts at {@code first} and tries the lower seeds last. */
     static String failureFrom(int first, int seeds) {
+        return search(first, seeds, plan -> plan);
+    }
+
+    /** Like {@link #failureFrom}, on one node that crashes right after chosen steps. All faults together seldom hit such a step. */
+    static String failureInCrashes(int first, int seeds) {
+        return search(first, seeds, plan -> plan.withNodes(1).withFaults(Set.of(FaultClass.CRASH_IN_PHASE)));
+    }
+
+    private static String search(int first, int seeds, UnaryOperator<Plan> focus) {
         for (int i = 0; i < seeds; i++) {
             int seed = (first - 1 + i) % seeds + 1;
-            var outcome = Simulator.run(Plan.of(seed, SECONDS));
+            var outcome = Simulator.run(focus.apply(Plan.of(seed, SECONDS)));
             if (outcome.failure().isPresent()) {
                 return "seed " + seed + ", " + outcome.nodes() + " nodes: "
                         + outcome.failure().get();

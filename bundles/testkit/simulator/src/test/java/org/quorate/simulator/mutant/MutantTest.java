@@ -15,7 +15,8 @@ class MutantTest {
     @ParameterizedTest
     @EnumSource(names = {"HALF_OF_THE_VOTES_IS_QUORUM", "MESSAGES_ARE_SENT_TWICE", "THE_OLDER_TREE_WINS"})
     void eachPlantedDefectIsFoundWithinAThousandSeeds(Mutant mutant) throws Exception {
-        var found = (String) new MutantLoader(mutant.edits()).call(Hunt.class, "failureFrom", firstSeed(mutant), SEEDS);
+        var hunt = mutant == Mutant.INCOMPLETE_FILES_ARE_RENAMED ? "failureInCrashes" : "failureFrom";
+        var found = (String) new MutantLoader(mutant.edits()).call(Hunt.class, hunt, firstSeed(mutant), SEEDS);
         System.out.println("planted: " + mutant + ", found by " + found);
         assertThat(found).as("%s survives", mutant).isNotEmpty();
     }
@@ -41,7 +42,7 @@ class MutantTest {
             case NOBODY_NEEDS_TO_AGREE -> 5;
             case MINORITIES_DO_NOT_TRACK_THEIR_CHANGES -> 13;
             case CHANGES_ARE_NOT_REPLAYED -> 7;
-            case INCOMPLETE_FILES_ARE_RENAMED -> 146;
+            case INCOMPLETE_FILES_ARE_RENAMED -> 5;
             case OLD_COPIES_VOTE -> 52;
             case GUESTS_ARE_NEVER_ELSEWHERE -> 2;
             case CHECKSUMS_OF_STORES_ARE_NOT_COMPARED -> 3;

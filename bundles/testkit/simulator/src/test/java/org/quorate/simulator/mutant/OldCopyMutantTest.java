@@ -56,7 +56,7 @@ class OldCopyMutantTest {
                         WITHOUT_HA,
                         "FORCED_QUORUM",
                         "I1",
-                        31),
+                        88),
                 argumentSet(
                         "a restored node replays its old branch",
                         Edit.body(
