@@ -171,7 +171,7 @@ public interface ClusterTree {
      * their changes are acknowledged before they are stored. A {@link #rename} stores them too. For a directory, waits for the files in it.
      *
      * <p>If a crash or partition has lost content of a temporary file, both calls fail with {@link TreeError#EIO} until the file is
-     * written anew. The rename also removes it.
+     * written again. The rename also removes it.
      */
     default CompletableFuture<Long> fsync(String path) {
         return sync();

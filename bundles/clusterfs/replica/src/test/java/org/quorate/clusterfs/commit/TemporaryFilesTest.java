@@ -20,7 +20,7 @@ import org.quorate.clusterfs.tree.Entry;
 import org.quorate.clusterfs.tree.Tree;
 import org.quorate.clusterfs.tree.Trees;
 
-/** A temporary file is incomplete from the loss of this node's content until it is written anew, and at no other time. */
+/** A temporary file is incomplete from the loss of this node's content until it is written again, and at no other time. */
 class TemporaryFilesTest {
     private static final int SELF = 1;
     private static final int OTHER = 2;
