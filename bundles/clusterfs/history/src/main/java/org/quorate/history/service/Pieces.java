@@ -51,7 +51,7 @@ final class Pieces {
             var entry = placed.entry();
             var before = last.remove(placed.path());
             boolean unrecorded = entry.version() == entry.inode(); // created by this step
-            if (before != null && supersedes(placed.path(), entry, before.entry())) {
+            if (before != null && supersedes(placed, before, steps.size())) {
                 bytes -= omit(steps, before);
                 unrecorded = before.unrecorded();
             }
@@ -65,8 +65,11 @@ final class Pieces {
         return bytes;
     }
 
-    private static boolean supersedes(String path, StoredEntry next, StoredEntry before) {
-        return next.inode() == before.inode() && (TemporaryPaths.contains(path) || continues(next, before));
+    /** Safe: without another step in between, the version of an omitted piece shows a state that the whole file system has had. */
+    private static boolean supersedes(PlacedEntry next, Last before, int index) {
+        return next.entry().inode() == before.entry().inode()
+                && (TemporaryPaths.contains(next.path())
+                        || (index == before.index() + 1 && continues(next.entry(), before.entry())));
     }
 
     /** Returns whether the same node has appended to the file without a pause. */

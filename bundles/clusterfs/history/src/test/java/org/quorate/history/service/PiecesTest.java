@@ -83,6 +83,15 @@ class PiecesTest {
         assertThat(states()).containsExactly("a 8194", "a 8196");
     }
 
+    /** A rollback to the other file's version must find the content that the file had then. */
+    @Test
+    void aPieceIsKeptIfAnotherFileChangesBeforeTheNext() throws Exception {
+        write("a", PIECE);
+        write("marker", "m");
+        write("a", PIECE + "line\n");
+        assertThat(states()).containsExactly("a 8192", "marker 1", "a 8197");
+    }
+
     @Test
     void aDirectoryIsNotTemporary() throws Exception {
         version++;
