@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.clusterfs.tree.Entry;
+import org.quorate.clusterfs.tree.Tree;
 
 /**
  * The branches that a copy includes. A node that is restored from an image, or was absent for long, still has its branch. The log of the
@@ -21,7 +22,7 @@ public record BranchLog(List<Segment> segments) {
     /** Includes nothing. */
     public static final BranchLog EMPTY = new BranchLog(List.of());
 
-    /** Older segments are dropped. A cluster of two nodes adds about one for each absence of a node. */
+    /** Older segments are dropped. A cluster of two nodes adds about two for each absence of a node. */
     public static final int MAX_SEGMENTS = 512;
 
     /** The end of the segment that this node is extending. */
@@ -32,7 +33,8 @@ public record BranchLog(List<Segment> segments) {
      *
      * @param after the version before the first change
      * @param upTo the version of the last change
-     * @param replayed whether a merge has added the changes, so that they have other versions in this copy
+     * @param replayed whether a merge has added the changes, so that they have other versions in this copy; also set in entries that
+     *     are no branch
      */
     public record Segment(long id, long after, long upTo, boolean replayed) {}
 
@@ -45,6 +47,24 @@ public record BranchLog(List<Segment> segments) {
     public static long id(Object... parts) {
         var text = Stream.of(parts).map(String::valueOf).collect(Collectors.joining(" "));
         return ByteBuffer.wrap(Entry.sha256().digest(text.getBytes(UTF_8))).getLong();
+    }
+
+    /**
+     * Returns the entry for changes that a copy applied before its ring was confirmed. An absent node may have given their versions to other
+     * changes.
+     */
+    public static Segment unconfirmed(long after, long upTo) {
+        return new Segment(id("unconfirmed", Tree.ring(upTo)), after, upTo, true);
+    }
+
+    /** Returns the version before the {@linkplain #unconfirmed unconfirmed} changes that include a version, or else that version. */
+    long beforeUnconfirmed(long version) {
+        return segments.stream()
+                .filter(segment -> segment.after < version && version <= segment.upTo)
+                .filter(segment -> segment.equals(unconfirmed(segment.after, segment.upTo)))
+                .mapToLong(Segment::after)
+                .min()
+                .orElse(version);
     }
 
     /** Adds a segment, or extends the one with its id. */

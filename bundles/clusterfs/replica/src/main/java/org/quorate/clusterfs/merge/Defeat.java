@@ -50,12 +50,13 @@ public record Defeat(
         if (hasConfirmedChangesAfterFork()) {
             // The winner may be an old image with a branch that this copy has received since, and partly undone.
             var stored = ownProvenance.branches();
-            long fork = Math.max(winnerProvenance.fork(), stored.descendsFrom(winnerLog));
+            long fork = Math.max(sharedVersion(), stored.descendsFrom(winnerLog));
             var lost = Branch.since(fork, own, Math.max(fork, stored.includes(winnerLog)), winner);
             return ThreeWay.of(this, included > fork ? lost.after(included, own, fork, winner) : lost);
         }
         if (branch == null) {
-            return differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
+            boolean replayed = winnerLog.endOf(ringId(own.version())) >= own.version();
+            return !replayed && differs(false) ? notice(Reason.UNACKNOWLEDGED) : nothing();
         }
         if (isPartlyIncluded(branch, included)) {
             return ThreeWay.of(this, branch.after(included, own, winnerLog.descendsFrom(ownLog), winner));
@@ -72,9 +73,19 @@ public record Defeat(
         var rings = Stream.concat(
                         ownProvenance.ringEnds().stream().filter(end -> end < confirmed), Stream.of(confirmed))
                 .filter(end -> end > winnerProvenance.fork() && Tree.ring(end) > 0)
-                .map(end -> new BranchLog.Segment(BranchLog.id("ring", Tree.ring(end)), 0, end, false))
+                .map(end -> new BranchLog.Segment(ringId(end), 0, end, false))
                 .toList();
         return ownProvenance.branches().and(new BranchLog(rings));
+    }
+
+    private static long ringId(long version) {
+        return BranchLog.id("ring", Tree.ring(version));
+    }
+
+    /** Returns the last version before the winner's fork up to which both copies are known to have the same history. */
+    private long sharedVersion() {
+        long fork = winnerProvenance.fork();
+        return Math.min(fork, Branch.newestCommon(ownProvenance.sharedUpTo(fork, own.version()), own, winner));
     }
 
     /** Returns whether only the log shows that the winner has a part of the branch. Otherwise the recorded base is more exact. */

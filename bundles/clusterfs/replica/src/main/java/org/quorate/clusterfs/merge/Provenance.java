@@ -102,6 +102,18 @@ public record Provenance(
                 .forkedAt(other.fork);
     }
 
+    /**
+     * Returns the version up to which this copy has the history of another one with this fork. A fork can be later than that, because the
+     * other copy may end with changes that no majority has stored. Safe: this copy gave the same versions to other changes only before it
+     * left that ring, and while its next ring was not confirmed.
+     */
+    long sharedUpTo(long otherFork, long ownVersion) {
+        long ring = Tree.ring(otherFork);
+        return Tree.ring(ownVersion) > ring
+                ? branches.beforeUnconfirmed(Math.min(otherFork, endOf(ring).orElse(otherFork)))
+                : otherFork;
+    }
+
     /** Returns the last version that this copy had in a ring or before it; empty if that is not recorded. */
     OptionalLong endOf(long ring) {
         return ringEnds.stream()

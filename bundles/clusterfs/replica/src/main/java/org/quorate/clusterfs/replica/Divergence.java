@@ -36,6 +36,8 @@ import org.quorate.clusterfs.wire.Frame;
 final class Divergence {
     static final String FENCE_RECORDS = "ha/fenced/";
 
+    private static final long CONFIRMED = Long.MAX_VALUE;
+
     private final ReplicaState state;
     private final boolean standalone;
     private final Supplier<@Nullable Tree> beforeUnacknowledged;
@@ -48,6 +50,9 @@ final class Divergence {
 
     /** The version with which the last round has ended. */
     private long roundVersion;
+
+    /** The version after which an absent node's copy may differ from this one, until the ring is confirmed. */
+    private long separatedVersion = CONFIRMED;
 
     /** The nodes of the last majority that this process has confirmed. */
     private Set<Integer> majority = Set.of();
@@ -94,6 +99,28 @@ final class Divergence {
                 update(lineage.with(next.inFlight(state.self.nodeId(), received, state.tree)), effects);
             }
         }
+    }
+
+    /** Notes that this copy can continue elsewhere. The other nodes may lack the changes that this node has not acknowledged. */
+    void separated() {
+        separatedVersion = Math.min(separatedVersion, acknowledged().version());
+    }
+
+    /** Tells the members about unconfirmed changes, which only their sender may know as such. Call it before confirming a ring. */
+    void confirming(long ring, Effects effects) {
+        var changes = unconfirmedChanges(state.tree.inRing(ring));
+        if (ring > 0 && !standalone && !changes.segments().isEmpty()) {
+            effects.add(new ReplicaEffect.Send(new Frame.Merged(effects.now().seconds(), state.epoch, changes)));
+        }
+    }
+
+    /** Returns the entry for the changes that precede a raise, and are acknowledged because of it or were part of a branch. */
+    private BranchLog unconfirmedChanges(Tree raised) {
+        long fork = lineage.provenance().fork();
+        long after = Math.min(separatedVersion, fork == 0 ? CONFIRMED : fork);
+        return raised == state.tree
+                ? BranchLog.EMPTY
+                : BranchLog.EMPTY.with(BranchLog.unconfirmed(after, state.tree.version()));
     }
 
     /** Records that a member of the current membership runs pmxcfs. */
@@ -221,7 +248,7 @@ final class Divergence {
         lineage = lineage.with(lineage.provenance().closedAt(state.tree.version()));
     }
 
-    /** Records that a member has replayed branches into this copy. */
+    /** Adds a member's entries to the log of this copy, such as the branches that it has replayed. */
     void merged(Member sender, Frame.Merged merged, Effects effects) {
         if (state.isSynced() && state.synced.contains(sender) && merged.epoch().equals(state.epoch)) {
             var provenance = lineage.provenance();
@@ -316,11 +343,16 @@ final class Divergence {
             var next = inUse(Origin.CLUSTER).with(Standing.ESTABLISHED);
             var provenance =
                     next.provenance().closedAt(state.tree.version()).raised(state.tree.version(), raised.version());
+            provenance = provenance.with(provenance.branches().and(unconfirmedChanges(raised)));
             update(
                     next.with(provenance.with(provenance
                             .attendance()
                             .confirmedBy(majority, effects.now().seconds()))),
                     effects);
+        }
+        // The members of a new ring can arrive before its votes do, so a raise may still follow.
+        if (raised != state.tree || majority.containsAll(state.votes.cast().keySet())) {
+            separatedVersion = CONFIRMED;
         }
         state.raise(raised, effects);
     }
@@ -377,6 +409,7 @@ final class Divergence {
         var merge = defeat.merge();
         var merges = new ArrayList<>(unfinished(next.merges(), verdict.provenance()));
         roundVersion = winner.version();
+        separatedVersion = winner.version();
         if (!merge.isEmpty() && !standalone) {
             merges.add(merge);
             effects.add(new ReplicaEffect.Report(

@@ -79,6 +79,7 @@ final class Synchronization {
         durability.joining();
         survivorship.withdrawn();
         locks.mayMissRenewals();
+        divergence.separated();
         separated();
     }
 
@@ -97,6 +98,7 @@ final class Synchronization {
         var staying = new ArrayList<>(changed.members());
         staying.removeAll(changed.joined());
         if (sharing.retainAll(staying)) {
+            divergence.separated();
             separated();
         }
         if (!changed.joined().isEmpty()) {
@@ -172,6 +174,7 @@ final class Synchronization {
         }
         long ring = divergence.ringToConfirm(state.confirmation.isClaimedByOthers(state.self));
         if (state.confirmation.mustSend(ring)) {
+            divergence.confirming(ring, effects);
             effects.add(new ReplicaEffect.Send(new Frame.Confirm(effects.now().seconds(), ring, state.members.size())));
             if (state.members.size() > 1 && durability.olderMembers().isEmpty()) {
                 state.arm(ReplicaTimer.SYNC, CONFIRM_NANOS, effects);
