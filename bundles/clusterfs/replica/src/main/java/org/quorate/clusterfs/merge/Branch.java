@@ -25,6 +25,9 @@ public record Branch(Baseline base, List<Span> spans) {
 
     private static final long OPEN = Long.MAX_VALUE;
 
+    /** No node has this id. */
+    private static final int NO_NODE = 0;
+
     /**
      * A node applied the changes with a version above {@code after}, up to and including {@code upTo}.
      *
@@ -146,9 +149,27 @@ public record Branch(Baseline base, List<Span> spans) {
         return new Branch(base, next);
     }
 
+    /** Records that another member has unconfirmed changes after this version, which may precede the base. */
+    public Branch precededBy(long version) {
+        if (version >= start()) {
+            return this;
+        }
+        var next = new ArrayList<>(spans);
+        next.add(new Span(NO_NODE, version, base.version(), 0));
+        return new Branch(base, next);
+    }
+
+    /** Returns the version before the first unconfirmed change of any member. */
+    public long start() {
+        return spans.stream()
+                .filter(span -> span.node() == NO_NODE)
+                .mapToLong(Span::after)
+                .reduce(base.version(), Math::min);
+    }
+
     /** Returns the nodes that applied a part of this branch. */
     public Set<Integer> nodes() {
-        return spans.stream().map(Span::node).collect(Collectors.toSet());
+        return spans.stream().map(Span::node).filter(node -> node != NO_NODE).collect(Collectors.toSet());
     }
 
     /** Returns false if the tree cannot descend from the base, as after the database was replaced. */
@@ -189,6 +210,19 @@ public record Branch(Baseline base, List<Span> spans) {
             }
         }
         return newest;
+    }
+
+    /** Returns a version, lowered to before the first change that one copy shows and the other evidently lacks. */
+    static long beforeFirstDifference(long maximum, Tree own, Tree other) {
+        long last = maximum;
+        for (var entry : own.inodes()) {
+            var theirs = other.entry(entry.inode());
+            if (theirs != null && !Arrays.equals(entry.digest(), theirs.digest())) {
+                // The copy with the earlier state of the inode has not applied the change that led to the later one.
+                last = Math.min(last, Math.max(entry.version(), theirs.version()) - 1);
+            }
+        }
+        return last;
     }
 
     /** Returns whether one of these nodes applied the change with that version. */

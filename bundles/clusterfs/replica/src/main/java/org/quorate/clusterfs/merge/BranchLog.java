@@ -36,7 +36,12 @@ public record BranchLog(List<Segment> segments) {
      * @param replayed whether a merge has added the changes, so that they have other versions in this copy; also set in entries that
      *     are no branch
      */
-    public record Segment(long id, long after, long upTo, boolean replayed) {}
+    public record Segment(long id, long after, long upTo, boolean replayed) {
+        /** Returns whether this is an entry for {@linkplain #unconfirmed unconfirmed} changes. */
+        public boolean isUnconfirmed() {
+            return equals(unconfirmed(after, upTo));
+        }
+    }
 
     /** Keeps a copy of the most recent segments. */
     public BranchLog {
@@ -57,11 +62,11 @@ public record BranchLog(List<Segment> segments) {
         return new Segment(id("unconfirmed", Tree.ring(upTo)), after, upTo, true);
     }
 
-    /** Returns the version before the {@linkplain #unconfirmed unconfirmed} changes that include a version, or else that version. */
+    /** Returns a version, or the one before the {@linkplain #unconfirmed unconfirmed} changes of its ring if that is earlier. */
     long beforeUnconfirmed(long version) {
         return segments.stream()
-                .filter(segment -> segment.after < version && version <= segment.upTo)
-                .filter(segment -> segment.equals(unconfirmed(segment.after, segment.upTo)))
+                .filter(segment -> segment.after < version && Tree.ring(version) <= Tree.ring(segment.upTo))
+                .filter(Segment::isUnconfirmed)
                 .mapToLong(Segment::after)
                 .min()
                 .orElse(version);
@@ -136,7 +141,7 @@ public record BranchLog(List<Segment> segments) {
     public long reachIn(BranchLog other) {
         var known = other.ends(_ -> true).keySet();
         return segments.stream()
-                .filter(segment -> known.contains(segment.id))
+                .filter(segment -> known.contains(segment.id) && !segment.isUnconfirmed())
                 .mapToLong(Segment::upTo)
                 .max()
                 .orElse(0);

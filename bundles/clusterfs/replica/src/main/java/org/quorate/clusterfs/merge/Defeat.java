@@ -85,7 +85,15 @@ public record Defeat(
     /** Returns the last version before the winner's fork up to which both copies are known to have the same history. */
     private long sharedVersion() {
         long fork = winnerProvenance.fork();
-        return Math.min(fork, Branch.newestCommon(ownProvenance.sharedUpTo(fork, own.version()), own, winner));
+        long recorded = ownProvenance.sharedUpTo(fork, own.version());
+        return Math.min(fork, Branch.newestCommon(Branch.beforeFirstDifference(recorded, own, winner), own, winner));
+    }
+
+    /** Returns this copy's fork, or the version before another member's changes that were under way at that time. */
+    private long ownFork() {
+        return branch != null && branch.start() < branch.base().version()
+                ? Math.min(ownProvenance.fork(), branch.start())
+                : ownProvenance.fork();
     }
 
     /** Returns whether only the log shows that the winner has a part of the branch. Otherwise the recorded base is more exact. */
@@ -98,7 +106,7 @@ public record Defeat(
     boolean isCoveredBy(Branch compared) {
         long base = compared.base().version();
         return ownProvenance.fork() == 0
-                || ownProvenance.fork() >= base
+                || ownFork() >= base
                 || Math.max(
                                 Branch.newestCommon(0, own, winner),
                                 winnerProvenance.branches().includes(ownProvenance.branches()))
@@ -136,7 +144,7 @@ public record Defeat(
      * the winner shows no sign of having had them: the node that made them may have left them to this copy.
      */
     private Branch withInheritedChanges(Branch recorded) {
-        long fork = ownProvenance.fork();
+        long fork = ownFork();
         long base = recorded.base().version();
         if (fork == 0 || fork >= base || own.version() == base || !Collections.disjoint(recorded.nodes(), winners)) {
             return recorded;

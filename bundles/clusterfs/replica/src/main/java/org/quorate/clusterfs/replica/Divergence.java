@@ -36,13 +36,12 @@ import org.quorate.clusterfs.wire.Frame;
 final class Divergence {
     static final String FENCE_RECORDS = "ha/fenced/";
 
-    private static final long CONFIRMED = Long.MAX_VALUE;
-
     private final ReplicaState state;
     private final boolean standalone;
     private final Supplier<@Nullable Tree> beforeUnacknowledged;
     private final Origins origins;
     private final AgentLocks agentLocks;
+    private final Separation separation = new Separation();
     private Lineage lineage;
     private boolean saved;
     private boolean withPmxcfs;
@@ -50,9 +49,6 @@ final class Divergence {
 
     /** The version with which the last round has ended. */
     private long roundVersion;
-
-    /** The version after which an absent node's copy may differ from this one, until the ring is confirmed. */
-    private long separatedVersion = CONFIRMED;
 
     /** The nodes of the last majority that this process has confirmed. */
     private Set<Integer> majority = Set.of();
@@ -103,24 +99,21 @@ final class Divergence {
 
     /** Notes that this copy can continue elsewhere. The other nodes may lack the changes that this node has not acknowledged. */
     void separated() {
-        separatedVersion = Math.min(separatedVersion, acknowledged().version());
+        separation.begin(acknowledged().version());
     }
 
     /** Tells the members about unconfirmed changes, which only their sender may know as such. Call it before confirming a ring. */
     void confirming(long ring, Effects effects) {
-        var changes = unconfirmedChanges(state.tree.inRing(ring));
-        if (ring > 0 && !standalone && !changes.segments().isEmpty()) {
-            effects.add(new ReplicaEffect.Send(new Frame.Merged(effects.now().seconds(), state.epoch, changes)));
+        // A member that is not in this ring is about to leave, and will not confirm it.
+        if (ring > 0 && !standalone && state.votes.cast().keySet().containsAll(ids(state.members))) {
+            announce(separation.unconfirmed(lineage, state.tree, ring), effects);
         }
     }
 
-    /** Returns the entry for the changes that precede a raise, and are acknowledged because of it or were part of a branch. */
-    private BranchLog unconfirmedChanges(Tree raised) {
-        long fork = lineage.provenance().fork();
-        long after = Math.min(separatedVersion, fork == 0 ? CONFIRMED : fork);
-        return raised == state.tree
-                ? BranchLog.EMPTY
-                : BranchLog.EMPTY.with(BranchLog.unconfirmed(after, state.tree.version()));
+    private void announce(BranchLog entries, Effects effects) {
+        if (!entries.segments().isEmpty()) {
+            effects.add(new ReplicaEffect.Send(new Frame.Merged(effects.now().seconds(), state.epoch, entries)));
+        }
     }
 
     /** Records that a member of the current membership runs pmxcfs. */
@@ -191,6 +184,9 @@ final class Divergence {
         if (next.branch() == null && writable && !covered) {
             next = next.with(Branch.from(base).inFlight(state.self.nodeId(), base, tree))
                     .with(next.provenance().forkedAt(tree.version()));
+            if (!others.isEmpty()) { // their bases include the changes that only this node knows to be under way
+                announce(BranchLog.EMPTY.with(BranchLog.unconfirmed(base.version(), tree.version())), effects);
+            }
         } else if (withPmxcfs && covered) { // pmxcfs confirms no ring, but every node has this copy
             next = withoutBranch(next);
         }
@@ -252,7 +248,14 @@ final class Divergence {
     void merged(Member sender, Frame.Merged merged, Effects effects) {
         if (state.isSynced() && state.synced.contains(sender) && merged.epoch().equals(state.epoch)) {
             var provenance = lineage.provenance();
-            update(lineage.with(provenance.with(provenance.branches().and(merged.branches()))), effects);
+            var branch = lineage.branch();
+            var entries = merged.branches().segments();
+            // A branch keeps the start of its unconfirmed changes itself, until a majority confirms it.
+            update(
+                    branch != null && entries.size() == 1 && entries.getFirst().isUnconfirmed()
+                            ? lineage.with(branch.precededBy(entries.getFirst().after()))
+                            : lineage.with(provenance.with(provenance.branches().and(merged.branches()))),
+                    effects);
         }
     }
 
@@ -271,16 +274,12 @@ final class Divergence {
     /** Tells the members that the oldest merge has got as far as a path. The message follows that change, so only copies with it record it. */
     void replayedUpTo(String path, Effects effects) {
         var progress = lineage.merges().getFirst().progress(state.self.nodeId(), path);
-        effects.add(new ReplicaEffect.Send(
-                new Frame.Merged(effects.now().seconds(), state.epoch, BranchLog.EMPTY.with(progress))));
+        announce(BranchLog.EMPTY.with(progress), effects);
     }
 
     /** The other members must store these branches too, because this node may be restored from an image that lacks them. */
     private Lineage announced(Lineage next, BranchLog replayed, Effects effects) {
-        if (replayed.segments().isEmpty()) {
-            return next;
-        }
-        effects.add(new ReplicaEffect.Send(new Frame.Merged(effects.now().seconds(), state.epoch, replayed)));
+        announce(replayed, effects);
         return next.with(next.provenance().with(next.provenance().branches().and(replayed)));
     }
 
@@ -343,17 +342,15 @@ final class Divergence {
             var next = inUse(Origin.CLUSTER).with(Standing.ESTABLISHED);
             var provenance =
                     next.provenance().closedAt(state.tree.version()).raised(state.tree.version(), raised.version());
-            provenance = provenance.with(provenance.branches().and(unconfirmedChanges(raised)));
+            provenance = provenance.with(provenance.branches().and(separation.unconfirmed(next, state.tree, ring)));
             update(
                     next.with(provenance.with(provenance
                             .attendance()
                             .confirmedBy(majority, effects.now().seconds()))),
                     effects);
         }
-        // The members of a new ring can arrive before its votes do, so a raise may still follow.
-        if (raised != state.tree || majority.containsAll(state.votes.cast().keySet())) {
-            separatedVersion = CONFIRMED;
-        }
+        separation.confirmed(
+                raised != state.tree || majority.containsAll(state.votes.cast().keySet()));
         state.raise(raised, effects);
     }
 
@@ -409,7 +406,7 @@ final class Divergence {
         var merge = defeat.merge();
         var merges = new ArrayList<>(unfinished(next.merges(), verdict.provenance()));
         roundVersion = winner.version();
-        separatedVersion = winner.version();
+        separation.adopted(winner.version());
         if (!merge.isEmpty() && !standalone) {
             merges.add(merge);
             effects.add(new ReplicaEffect.Report(

@@ -11,8 +11,10 @@ import static org.quorate.clusterfs.replica.Partitions.put;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.clusterfs.merge.Provenance;
 import org.quorate.clusterfs.tree.Change;
 import org.quorate.clusterfs.tree.Change.Create;
 import org.quorate.clusterfs.tree.Change.Delete;
@@ -21,10 +23,12 @@ import org.quorate.clusterfs.tree.Change.Rename;
 import org.quorate.clusterfs.tree.Change.Write;
 
 /**
- * Before its ring is confirmed, a majority uses versions that an absent node may have given to other changes. Node 1 is that node in all
- * cases, and wins because it runs the guests.
+ * Before its ring is confirmed, a majority uses versions that an absent node may have given to other changes. Node 1 is that node, and
+ * wins because it runs the guests.
  */
 class UnconfirmedChangesTest {
+    private static final String TEXT = "acknowledged, and longer than before";
+
     static LongStream seeds() {
         return LongStream.rangeClosed(1, 12);
     }
@@ -50,28 +54,56 @@ class UnconfirmedChangesTest {
         ha.powerOff(2, 3);
         pair.forEach(node -> node.stalled = false);
         rescue(ha);
+        group.parts(0, 1, 1);
+    }
+
+    /** Cuts node 1 off with changes under way. No node has learned of the split yet, and node 1 applies them when it does. */
+    private static void cutOffWith(ProxmoxHa ha, Change... underWay) {
+        var node = ha.group.node(1);
+        ha.hang(2);
+        node.part = 1;
+        node.deaf = true;
+        List.of(underWay).forEach(node::ask);
+        ha.group.settle();
+    }
+
+    /** Lets nodes 2 and 3 apply changes before they learn of the split, and acknowledge them afterwards. */
+    private static void applyDuringSplit(SimulatedGroup group, Change... changes) {
+        group.node(3).stalled = true;
+        var requests = Stream.of(changes).map(group.node(2)::ask).toList();
+        group.settle().reconfigure();
+        group.settle().node(3).stalled = false;
+        assertAcknowledged(group, requests);
+    }
+
+    /** Reports new members without a new vote tally. */
+    private static void keepVotes(SimulatedGroup group, int one, int other) {
+        var pair = List.of(group.node(one).member, group.node(other).member);
+        group.node(one).membership(pair);
+        group.node(other).membership(pair);
+        group.settle();
     }
 
     private static void rescue(ProxmoxHa ha) {
-        ha.group.forceQuorum(1);
+        ha.group.node(1).deaf = false;
+        ha.group.settle().forceQuorum(1);
         ha.recover(2, 1);
         apply(ha.group, 1, new Delete("newest"));
     }
 
-    /** Writes a file on node 2 without waiting between the steps. */
-    private static List<SimulatedNode.Asked> write(SimulatedGroup group) {
-        return List.of(
-                group.node(2).ask(new Create("early")),
-                group.node(2).ask(new Write("early", 0, "acknowledged".getBytes(UTF_8))));
+    private static Change write(String path) {
+        return new Write(path, 0, TEXT.getBytes(UTF_8));
     }
 
-    private static void assertMerged(ProxmoxHa ha) {
+    private static void assertAcknowledged(SimulatedGroup group, List<SimulatedNode.Asked> requests) {
+        group.settle();
+        assertThat(requests).allMatch(SimulatedNode.Asked::acknowledged);
+    }
+
+    private static void assertMerged(ProxmoxHa ha, String written) {
         var tree = heal(ha.group);
         ha.assertServiceOn(1);
-        assertThat(files(tree))
-                .containsEntry("early", "acknowledged")
-                .containsKey("old")
-                .doesNotContainKey("newest");
+        assertThat(files(tree)).containsEntry(written, TEXT).containsKey("old").doesNotContainKey("newest");
         assertThat(conflicts(tree)).isEmpty();
     }
 
@@ -81,17 +113,21 @@ class UnconfirmedChangesTest {
         var ha = threeHosts(seed);
         var group = ha.group;
         rescueAfter(ha, directories(4));
-        group.parts(0, 1, 1);
         group.node(2).start();
         group.settle().node(3).start();
         while (group.node(2).replica.members().size() < 2) {
             group.step();
         }
-        var requests = write(group);
-        group.settle();
-        assertThat(requests).allMatch(SimulatedNode.Asked::acknowledged);
+        assertAcknowledged(
+                group,
+                List.of(group.node(2).ask(new Create("early")), group.node(2).ask(write("early"))));
+        // The copy forgets where the ring of the fork has ended.
+        for (int rings = seed % 4 == 0 ? Provenance.MAX_RING_ENDS + 1 : 0; rings > 0; rings--) {
+            group.reconfigure();
+            group.settle();
+        }
 
-        assertMerged(ha);
+        assertMerged(ha, "early");
     }
 
     @ParameterizedTest
@@ -99,25 +135,34 @@ class UnconfirmedChangesTest {
     void aWriteDuringTheSplitIsMergedByANodeThatDidNotSendIt(long seed) {
         var ha = threeHosts(seed);
         var group = ha.group;
-        ha.hang(2);
-        // The nodes deliver the messages of their own side before they learn of the split.
-        group.node(1).part = 1;
-        group.node(1).deaf = true;
-        group.node(3).stalled = true;
-        List.of(directories(4)).forEach(group.node(1)::ask);
-        var requests = write(group);
-        group.settle().reconfigure();
-        group.settle().node(1).deaf = false;
-        group.node(3).stalled = false;
-        group.settle();
-        assertThat(requests).allMatch(SimulatedNode.Asked::acknowledged);
+        cutOffWith(ha, directories(4));
+        applyDuringSplit(group, new Create("early"), write("early"));
         ha.powerOff(2);
         rescue(ha);
 
         group.parts(0, 0, 0);
-        assertThat(files(group.settle().node(1).tree())).containsEntry("early", "acknowledged");
+        assertThat(files(group.settle().node(1).tree())).containsEntry("early", TEXT);
         group.node(2).start();
-        assertMerged(ha);
+        assertMerged(ha, "early");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aWriteIsMergedIfTheVotesOfTheNewRingArriveAfterItsMembers(long seed) {
+        var ha = threeHosts(seed);
+        var group = ha.group;
+        cutOffWith(ha, directories(4));
+        keepVotes(group, 2, 3);
+        put(group, 2, "early", TEXT);
+        if (seed % 2 == 0) {
+            ha.powerOff(2, 3);
+            group.node(2).start();
+            group.node(3).start();
+        }
+        group.reconfigure();
+        rescue(ha);
+
+        assertMerged(ha, "early");
     }
 
     @ParameterizedTest
@@ -126,37 +171,35 @@ class UnconfirmedChangesTest {
         var ha = threeHosts(seed);
         var group = ha.group;
         rescueAfter(ha, directories(4));
-        group.parts(0, 1, 1);
         group.node(2).start();
         group.forceQuorum(1, 2);
-        put(group.settle(), 2, "early", "acknowledged");
+        put(group.settle(), 2, "early", TEXT);
         group.node(2).crash();
         group.forceQuorum(1);
         group.node(2).start();
         group.node(3).start();
         put(group.settle(), 3, "later", "");
 
-        assertMerged(ha);
+        assertMerged(ha, "early");
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aWriteIsMergedIfTheVotesOfTheNewRingArriveAfterItsMembers(long seed) {
+    void aWriteThatWasUnderWayWhenSuchABranchBeganIsMerged(long seed) {
         var ha = threeHosts(seed);
         var group = ha.group;
-        ha.hang(2);
-        group.node(1).part = 1;
-        group.node(1).deaf = true;
-        List.of(directories(4)).forEach(group.node(1)::ask);
-        var pair = List.of(group.node(2).member, group.node(3).member);
-        group.node(2).membership(pair);
-        group.node(3).membership(pair);
-        put(group.settle(), 2, "early", "acknowledged");
-        group.reconfigure();
-        group.settle().node(1).deaf = false;
+        cutOffWith(ha, directories(4));
+        group.node(3).part = 2;
+        var request = group.node(2).ask(write("old"));
+        group.settle().forceQuorum(2);
+        assertAcknowledged(group, List.of(request));
+        ha.powerOff(2);
         rescue(ha);
+        group.node(3).part = 0;
+        group.node(2).start();
+        put(group.settle(), 3, "later", "");
 
-        assertMerged(ha);
+        assertMerged(ha, "old");
     }
 
     @ParameterizedTest
@@ -165,11 +208,68 @@ class UnconfirmedChangesTest {
         var ha = threeHosts(seed);
         var group = ha.group;
         rescueAfter(ha, new Rename("old", "renamed"));
-        group.parts(0, 1, 1);
         group.node(2).start();
         group.node(3).start();
         put(group.settle(), 3, "later", "");
 
         assertThat(files(heal(group))).containsKeys("renamed", "later").doesNotContainKeys("old", "newest");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void itIsAlsoKeptIfTheLoserHasUsedTheVersionForATemporaryFile(long seed) {
+        var ha = threeHosts(seed);
+        cutOffWith(ha, new Rename("old", "renamed"));
+        applyDuringSplit(ha.group, new Create("early.tmp.7"), write("early.tmp.7"), new Rename("early.tmp.7", "early"));
+        rescue(ha);
+
+        var tree = heal(ha.group);
+        assertThat(files(tree)).containsKeys("renamed", "early").doesNotContainKeys("old", "newest");
+        assertThat(conflicts(tree)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void deletionsStayAlthoughAFileSystemWasStoppedLongBeforeTheSplit(long seed) {
+        var ha = threeHosts(seed);
+        var group = ha.group;
+        ha.hang(2);
+        group.node(3).part = 2;
+        group.node(3).alive = false;
+        keepVotes(group, 1, 2);
+        put(group, 2, "deleted-by-1", "");
+        put(group, 2, "deleted-by-2", "");
+        group.pass(60).node(1).part = 1;
+        group.node(3).part = 0;
+        group.node(3).crash();
+        group.settle().node(3).start();
+        rescue(ha);
+        apply(group, 1, new Delete("deleted-by-1"));
+        apply(group, 2, new Delete("deleted-by-2"));
+
+        var tree = heal(group);
+        assertThat(files(tree)).doesNotContainKeys("deleted-by-1", "deleted-by-2");
+        assertThat(conflicts(tree)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anotherMemberOfABranchMergesAChangeThatWasUnderWayWhenItBegan(long seed) {
+        var group = new SimulatedGroup(seed, 1, 2, 3, 4, 5).configured().start();
+        put(group, 1, "old", "");
+        group.node(4).part = 1;
+        group.node(5).part = 1;
+        var request = group.node(5).ask(new Mkdir("early"));
+        group.settle().forceQuorum(4);
+        assertAcknowledged(group, List.of(request));
+        put(group, 4, "later", "");
+        put(group, 1, "of-the-majority", "");
+        group.node(5).crash();
+
+        assertThat(heal(group.settle()).find("early")).isNotNull();
+        group.node(5).start();
+        var tree = heal(group);
+        assertThat(files(tree)).containsKeys("old", "later", "of-the-majority");
+        assertThat(conflicts(tree)).isEmpty();
     }
 }
