@@ -111,9 +111,13 @@ public record Partition(long ring, boolean quorate, List<Node> nodes, int device
         return quorate && hasExclusiveRules() && !isExclusive();
     }
 
-    /** Returns whether fenced nodes may be switched on again: true if they cannot become quorate alone and fence back. */
-    boolean mayRebootOthers() {
+    /**
+     * Returns whether a fenced node may be switched on again: true if it cannot become quorate alone and fence back.
+     *
+     * @param fencedBefore whether it has not rejoined since its last fencing. The vote of a quorum device may then be alternating.
+     */
+    boolean mayRebootOthers(boolean fencedBefore) {
         boolean quorateAlone = has(Trait.UNCOUNTED) || has(Trait.TWO_NODE) && !has(Trait.WAIT_FOR_ALL);
-        return !quorateAlone && !isForced() && margin() >= 0;
+        return !quorateAlone && !isForced() && margin() >= 0 && (hasMajority() || !fencedBefore);
     }
 }
