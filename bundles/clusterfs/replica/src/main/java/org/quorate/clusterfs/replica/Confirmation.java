@@ -12,6 +12,10 @@ final class Confirmation {
     private static final long NOTHING = -1;
 
     private final Map<Member, Long> rings = new HashMap<>();
+
+    /** For each node that has left the ring, the ring of the vote tally at that time. */
+    private final Map<Integer, Long> departures = new HashMap<>();
+
     private long sent = NOTHING;
     private long confirmed;
     private boolean overdue;
@@ -24,6 +28,21 @@ final class Confirmation {
         sent = NOTHING;
         confirmed = 0;
         overdue = false;
+    }
+
+    /** Notes that the nodes of these members have left the ring. The tally of the new ring can arrive before or after that. */
+    void nodesDown(Collection<Member> down, RingVotes votes) {
+        down.forEach(member -> departures.put(member.nodeId(), votes.ring()));
+    }
+
+    /**
+     * Returns whether a tally still counts a node that has left the ring. Its ring must not be confirmed again: that node may have given
+     * the ring's next versions to other changes, so they would not outrank its copy.
+     */
+    boolean isOutdated(RingVotes votes, Collection<Member> members) {
+        return votes.cast().keySet().stream()
+                .filter(node -> departures.getOrDefault(node, NOTHING) == votes.ring())
+                .anyMatch(node -> members.stream().noneMatch(member -> member.nodeId() == node));
     }
 
     /** Returns whether this node has yet to send this ring, and notes that it does. */

@@ -349,8 +349,7 @@ final class Divergence {
                             .confirmedBy(majority, effects.now().seconds()))),
                     effects);
         }
-        separation.confirmed(
-                raised != state.tree || majority.containsAll(state.votes.cast().keySet()));
+        separation.confirmed();
         state.raise(raised, effects);
     }
 

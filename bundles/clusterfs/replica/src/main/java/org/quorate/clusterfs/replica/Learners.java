@@ -42,7 +42,7 @@ final class Learners {
                 .forEach(joined::add);
         clear();
         processes = List.copyOf(change.members());
-        return new ReplicaEvent.MembershipChanged(processes, joined);
+        return new ReplicaEvent.MembershipChanged(processes, joined, change.down());
     }
 
     void roundStarted(Epoch epoch) {

@@ -8,8 +8,18 @@ public sealed interface ReplicaEvent {
     /** This process asks to join the group, for the first time or again. */
     record Joining(Member self) implements ReplicaEvent {}
 
-    /** The membership has changed; {@code joined} lists the new ones among the members. */
-    record MembershipChanged(List<Member> members, List<Member> joined) implements ReplicaEvent {}
+    /**
+     * The membership has changed.
+     *
+     * @param joined the new ones among the members
+     * @param down the former members that are gone because their nodes have left the ring
+     */
+    record MembershipChanged(List<Member> members, List<Member> joined, List<Member> down) implements ReplicaEvent {
+        /** Creates a change within one ring. */
+        public MembershipChanged(List<Member> members, List<Member> joined) {
+            this(members, joined, List.of());
+        }
+    }
 
     /** A message, possibly of this process. Its memory is only used during the call. */
     record Delivered(Member sender, ByteBuffer message) implements ReplicaEvent {}

@@ -10,29 +10,22 @@ final class Separation {
 
     private long version = NONE;
 
-    /** Whether the members have confirmed their previous ring since. The absent node may then have only stopped its file system. */
-    private boolean provisional;
-
     /** Notes that a node has left with the changes up to this version. An earlier departure that is not confirmed still counts. */
     void begin(long shared) {
-        version = provisional ? shared : Math.min(version, shared);
-        provisional = false;
+        version = Math.min(version, shared);
     }
 
     /** Starts again, because another copy has replaced this node's. */
     void adopted(long adoptedVersion) {
         version = adoptedVersion;
-        provisional = false;
     }
 
     /**
-     * Notes that all members have confirmed a ring.
-     *
-     * @param complete false if that was the previous ring, and it has other voters. The votes of a new ring may yet arrive.
+     * Notes that all members have confirmed a ring. That is the previous one again only if the absent process has left within it. Safe: such
+     * a process has applied a part of the same changes, and no others.
      */
-    void confirmed(boolean complete) {
-        version = complete ? NONE : version;
-        provisional = !complete;
+    void confirmed() {
+        version = NONE;
     }
 
     /** Returns the log entry for the changes since the separation or the fork. It is empty if the ring does not raise the version. */

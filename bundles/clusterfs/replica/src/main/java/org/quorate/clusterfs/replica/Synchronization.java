@@ -94,6 +94,7 @@ final class Synchronization {
         boolean member = changed.members().contains(state.self);
         boolean allSynced = state.confirmation.hasAll(members) && members.containsAll(changed.members());
         state.confirmation.clear();
+        state.confirmation.nodesDown(changed.down(), state.votes);
         survivorship.membersChanged();
         var staying = new ArrayList<>(changed.members());
         staying.removeAll(changed.joined());
@@ -172,11 +173,13 @@ final class Synchronization {
         if (!state.isSynced()) {
             return;
         }
-        long ring = divergence.ringToConfirm(state.confirmation.isClaimedByOthers(state.self));
+        boolean outdated = state.confirmation.isOutdated(state.votes, state.members);
+        long ring = outdated ? 0 : divergence.ringToConfirm(state.confirmation.isClaimedByOthers(state.self));
         if (state.confirmation.mustSend(ring)) {
             divergence.confirming(ring, effects);
             effects.add(new ReplicaEffect.Send(new Frame.Confirm(effects.now().seconds(), ring, state.members.size())));
-            if (state.members.size() > 1 && durability.olderMembers().isEmpty()) {
+            if ((outdated || state.members.size() > 1)
+                    && durability.olderMembers().isEmpty()) {
                 state.arm(ReplicaTimer.SYNC, CONFIRM_NANOS, effects);
             }
         }

@@ -61,7 +61,11 @@ final class Session implements GroupListener {
         var members = change.members().stream().map(Session::member).toList();
         var joined =
                 change.joined().stream().map(other -> member(other.member())).toList();
-        host.on(this, new ReplicaEvent.MembershipChanged(members, joined));
+        var down = change.left().stream()
+                .filter(other -> other.reason() == MembershipChange.Reason.NODE_DOWN)
+                .map(other -> member(other.member()))
+                .toList();
+        host.on(this, new ReplicaEvent.MembershipChanged(members, joined, down));
     }
 
     @Override

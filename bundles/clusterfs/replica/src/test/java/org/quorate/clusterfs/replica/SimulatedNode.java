@@ -245,10 +245,17 @@ final class SimulatedNode {
             var before = seen;
             var joined =
                     members.stream().filter(other -> !before.contains(other)).toList();
+            var down = before.stream()
+                    .filter(other -> !members.contains(other) && !sharesRingWith(group.node(other.nodeId())))
+                    .toList();
             seen = members;
             group.log.add(this + " will see " + members);
-            inbox.add(new ReplicaEvent.MembershipChanged(members, joined));
+            inbox.add(new ReplicaEvent.MembershipChanged(members, joined, down));
         }
+    }
+
+    private boolean sharesRingWith(SimulatedNode other) {
+        return other.alive && other.part == part;
     }
 
     /** Asks for a change, as a caller on this node. */

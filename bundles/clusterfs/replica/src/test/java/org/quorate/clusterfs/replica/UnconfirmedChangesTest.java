@@ -153,7 +153,14 @@ class UnconfirmedChangesTest {
         var group = ha.group;
         cutOffWith(ha, directories(4));
         keepVotes(group, 2, 3);
-        put(group, 2, "early", TEXT);
+        var requests =
+                List.of(group.node(2).ask(new Create("early")), group.node(2).ask(write("early")));
+        // The tally arrives at once, or so late that the members do not wait for it.
+        group.settle().pass(seed % 3 == 0 ? 0 : 2);
+        if (seed % 3 == 0) {
+            group.reconfigure();
+        }
+        assertAcknowledged(group, requests);
         if (seed % 2 == 0) {
             ha.powerOff(2, 3);
             group.node(2).start();
@@ -163,6 +170,43 @@ class UnconfirmedChangesTest {
         rescue(ha);
 
         assertMerged(ha, "early");
+    }
+
+    /** Nodes 2 and 3 acknowledge a change and lose power, without a tally of their ring. No inode differs from node 1's. */
+    private static ProxmoxHa powerFailsBeforeTheTally(long seed) {
+        var ha = threeHosts(seed);
+        var group = ha.group;
+        var spare = IntStream.range(0, 4).mapToObj(i -> "spare-" + i).toList();
+        spare.forEach(path -> put(group, 1, path, ""));
+        cutOffWith(ha, spare.stream().map(Delete::new).toArray(Change[]::new));
+        keepVotes(group, 2, 3);
+        var request = group.node(2).ask(new Mkdir("early"));
+        assertAcknowledged(group.pass(2), List.of(request));
+        ha.powerOff(2, 3);
+        return ha;
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aChangeBeforeTheTallyOutlastsAPowerFailureAndARescue(long seed) {
+        var ha = powerFailsBeforeTheTally(seed);
+        ha.group.node(2).start();
+        ha.group.node(3).start();
+        rescue(ha);
+
+        assertThat(heal(ha.group).find("early")).isNotNull();
+        ha.assertServiceOn(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void itAlsoOutlastsAMajorityWithTheDepartedNode(long seed) {
+        var group = powerFailsBeforeTheTally(seed).group;
+        group.node(1).deaf = false;
+        group.settle().node(3).part = 1;
+        group.node(3).start();
+
+        assertThat(group.settle().agreed().find("early")).isNotNull();
     }
 
     @ParameterizedTest
@@ -234,13 +278,12 @@ class UnconfirmedChangesTest {
         var ha = threeHosts(seed);
         var group = ha.group;
         ha.hang(2);
-        group.node(3).part = 2;
-        group.node(3).alive = false;
+        group.node(3).inGroup = false;
         keepVotes(group, 1, 2);
+        group.node(3).alive = false;
         put(group, 2, "deleted-by-1", "");
         put(group, 2, "deleted-by-2", "");
         group.pass(60).node(1).part = 1;
-        group.node(3).part = 0;
         group.node(3).crash();
         group.settle().node(3).start();
         rescue(ha);

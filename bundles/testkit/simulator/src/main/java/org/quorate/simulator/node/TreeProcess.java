@@ -47,6 +47,7 @@ import org.quorate.totem.Sequel;
 import org.quorate.totem.cpg.Cpg;
 import org.quorate.totem.cpg.CpgListener;
 import org.quorate.totem.cpg.CpgProcess;
+import org.quorate.totem.cpg.CpgReason;
 
 /**
  * Hosts the cluster file system on a simulated node. It supplies time, network and disk to the cores that a real node runs: {@link
@@ -250,7 +251,11 @@ public final class TreeProcess implements CpgListener {
     public void changed(List<CpgProcess> members, List<Change> left, List<Change> joined) {
         var now = members.stream().map(TreeProcess::member).toList();
         var come = joined.stream().map(change -> member(change.process())).toList();
-        later(() -> on(new ReplicaEvent.MembershipChanged(now, come)));
+        var down = left.stream()
+                .filter(change -> change.reason() == CpgReason.NODE_DOWN)
+                .map(change -> member(change.process()))
+                .toList();
+        later(() -> on(new ReplicaEvent.MembershipChanged(now, come, down)));
     }
 
     private static Member member(CpgProcess process) {
