@@ -20,6 +20,7 @@ import org.quorate.ha.manager.Duty;
 import org.quorate.ha.manager.Lease;
 import org.quorate.ha.manager.Place;
 import org.quorate.spi.ha.ResourceAnswer;
+import org.quorate.tree.AbsentNode;
 import org.quorate.tree.TreeException;
 
 /** Controllers with the default settings in one quorate ring, on a clock that the test advances. Fails if a service runs twice. */
@@ -40,6 +41,12 @@ final class TestCluster {
     final Map<String, Ports.Proof> proofs = new HashMap<>();
     /** The node of each guest. */
     final Map<String, String> locations = new HashMap<>();
+
+    /** What the file system knows about absent nodes. */
+    final List<AbsentNode> absent = new ArrayList<>();
+
+    /** The calls of the fence devices, such as {@code reboot n2}. */
+    final List<String> fenceCalls = new ArrayList<>();
 
     private final List<Node> nodes = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
@@ -203,7 +210,12 @@ final class TestCluster {
                     .map(node ->
                             new Partition.Node(node.name, node.id, 1, node.member ? 1 : 0, node.member, node.member))
                     .toList();
-            return new Partition(ring, true, all, 0, traits);
+            return new Partition(ring, true, all, traits.contains(Partition.Trait.DEVICE_VOTE) ? 1 : 0, traits);
+        }
+
+        @Override
+        public List<AbsentNode> absentNodes() {
+            return absent;
         }
 
         @Override
@@ -277,6 +289,7 @@ final class TestCluster {
         public void begin(String victim, boolean reboot, Consumer<String> done) {
             var target = node(Integer.parseInt(victim.substring(1)));
             assertThat(target.member).as("%s is a member", victim).isFalse();
+            fenceCalls.add((reboot ? "reboot " : "off ") + victim);
             if (fencing == Fencing.DEVICES) {
                 target.powerOff();
                 proofs.put(victim, new Ports.Proof(name, files.version));
