@@ -10,9 +10,15 @@ import org.quorate.tree.AbsentNode;
 class FenceLoopTest {
     /** All members restart while the last node is absent, so that a new service waits for its device. */
     @ParameterizedTest
-    @CsvSource({"2, false, reboot n2", "2, true, off n2", "3, true, reboot n3", "4, true, reboot n4"})
-    void onlyAHalfLeavesANodeOffThatItFencesAgain(int size, boolean fencedBefore, String call) {
-        var cluster = new TestCluster(size, Fencing.DEVICES, Partition.Trait.DEVICE_VOTE);
+    @CsvSource({
+        "2, DEVICES, false, reboot n2",
+        "2, DEVICES, true, off n2",
+        "2, BOTH, true, off n2",
+        "3, DEVICES, true, reboot n3",
+        "4, DEVICES, true, reboot n4"
+    })
+    void onlyAHalfLeavesANodeOffThatItFencesAgain(int size, Fencing fencing, boolean fencedBefore, String call) {
+        var cluster = new TestCluster(size, fencing, Partition.Trait.DEVICE_VOTE);
         cluster.node(size).powerOff();
         cluster.run(120);
         assertThat(cluster.fenceCalls).containsExactly("reboot n" + size);

@@ -28,7 +28,16 @@ final class TestCluster {
     enum Fencing {
         DEVICES,
         WATCHDOGS,
-        NONE
+        BOTH,
+        NONE;
+
+        boolean hasDevices() {
+            return this == DEVICES || this == BOTH;
+        }
+
+        boolean hasWatchdogs() {
+            return this == WATCHDOGS || this == BOTH;
+        }
     }
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -139,7 +148,7 @@ final class TestCluster {
 
         private Controller newController() {
             Optional<Ports.WatchdogDevice> watchdog =
-                    fencing == Fencing.WATCHDOGS ? Optional.of(this) : Optional.empty();
+                    fencing.hasWatchdogs() ? Optional.of(this) : Optional.empty();
             return new Controller(new Place(name, "boot"), SETTINGS, new Ports(this, store, this, this, watchdog));
         }
 
@@ -247,7 +256,7 @@ final class TestCluster {
         public void expel(int nodeId, String reason) {
             pending.add(() -> {
                 node(nodeId).exit();
-                if (fencing == Fencing.WATCHDOGS) {
+                if (fencing.hasWatchdogs()) {
                     node(nodeId).powerOff();
                 }
             });
@@ -290,17 +299,17 @@ final class TestCluster {
             var target = node(Integer.parseInt(victim.substring(1)));
             assertThat(target.member).as("%s is a member", victim).isFalse();
             fenceCalls.add((reboot ? "reboot " : "off ") + victim);
-            if (fencing == Fencing.DEVICES) {
+            if (fencing.hasDevices()) {
                 target.powerOff();
                 proofs.put(victim, new Ports.Proof(name, files.version));
             }
-            done.accept(fencing == Fencing.DEVICES ? "" : "no device");
+            done.accept(fencing.hasDevices() ? "" : "no device");
         }
 
         @Override
         public Set<String> nodes() {
             return nodes.stream()
-                    .filter(_ -> fencing == Fencing.DEVICES)
+                    .filter(_ -> fencing.hasDevices())
                     .map(node -> node.name)
                     .collect(Collectors.toSet());
         }
