@@ -41,13 +41,15 @@ final class Fences {
     }
 
     /** Begins to fence a node, unless an attempt is under way or has just ended. */
-    void fence(String node, boolean reboot) {
+    void fence(String node, Partition partition) {
         var last = attempts.get(node);
         if (!isDue(last)) {
             return;
         }
         attempts.put(node, new Attempt(false, last == null ? "" : last.problem(), 0));
-        devices.begin(node, reboot, problem -> {
+        boolean fencedBefore =
+                host.absentNodes().stream().anyMatch(absent -> absent.name().equals(node) && absent.fenced());
+        devices.begin(node, partition.mayRebootOthers(fencedBefore), problem -> {
             attempts.put(node, new Attempt(true, problem, host.nanos() + RETRY_NANOS));
             host.wake();
         });

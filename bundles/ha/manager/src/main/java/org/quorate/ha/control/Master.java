@@ -230,7 +230,7 @@ final class Master {
         if (absences.isOver(
                 node, Presence.MISSING, untilNanos - host.earlyDetection().toNanos())) {
             assert partition.quorate() && !node.equals(self) : "only a quorate node fences, and never itself";
-            fences.fence(node, partition.mayRebootOthers(false));
+            fences.fence(node, partition);
         } else if (absences.isLost(node)) {
             fences.confirmPowerLoss(node);
         }

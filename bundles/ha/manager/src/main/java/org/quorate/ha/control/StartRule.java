@@ -113,7 +113,7 @@ final class StartRule {
             assert !node.name().equals(self) : "a node is a member of its own partition";
             long waited = now - since.computeIfAbsent(node.name(), _ -> now) - turn;
             if (waited >= delayNanos + (Master.yields(partition) ? Master.LEAD_NANOS : 0)) {
-                fences.fence(node.name(), partition.mayRebootOthers(about(node).fenced()));
+                fences.fence(node.name(), partition);
             } else if (waited >= 0 && !about(node).mayBeAhead()) {
                 // A node that may have the newer copy is worth waiting for, even while it is still off.
                 fences.confirmPowerLoss(node.name());

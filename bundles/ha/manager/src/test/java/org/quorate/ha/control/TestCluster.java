@@ -147,8 +147,7 @@ final class TestCluster {
         }
 
         private Controller newController() {
-            Optional<Ports.WatchdogDevice> watchdog =
-                    fencing.hasWatchdogs() ? Optional.of(this) : Optional.empty();
+            Optional<Ports.WatchdogDevice> watchdog = fencing.hasWatchdogs() ? Optional.of(this) : Optional.empty();
             return new Controller(new Place(name, "boot"), SETTINGS, new Ports(this, store, this, this, watchdog));
         }
 
