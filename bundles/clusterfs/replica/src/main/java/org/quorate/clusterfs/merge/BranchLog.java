@@ -63,7 +63,7 @@ public record BranchLog(List<Segment> segments) {
     }
 
     /** Returns a version, or the one before the {@linkplain #unconfirmed unconfirmed} changes of its ring if that is earlier. */
-    long beforeUnconfirmed(long version) {
+    public long beforeUnconfirmed(long version) {
         return segments.stream()
                 .filter(segment -> segment.after < version && Tree.ring(version) <= Tree.ring(segment.upTo))
                 .filter(Segment::isUnconfirmed)

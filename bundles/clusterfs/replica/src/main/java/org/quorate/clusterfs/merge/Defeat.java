@@ -146,7 +146,8 @@ public record Defeat(
     private Branch withInheritedChanges(Branch recorded) {
         long fork = ownFork();
         long base = recorded.base().version();
-        if (fork == 0 || fork >= base || own.version() == base || !Collections.disjoint(recorded.nodes(), winners)) {
+        boolean unchanged = own.version() == base && recorded.start() == base;
+        if (fork == 0 || fork >= base || unchanged || !Collections.disjoint(recorded.nodes(), winners)) {
             return recorded;
         }
         long common = Branch.newestCommon(fork, own, winner);

@@ -13,7 +13,7 @@ final class Confirmation {
 
     private final Map<Member, Long> rings = new HashMap<>();
 
-    /** For each node that has left the ring, the ring of the vote tally at that time. */
+    /** For each node that has left the ring, the ring of the vote tally at that time, until it confirms again. */
     private final Map<Integer, Long> departures = new HashMap<>();
 
     private long sent = NOTHING;
@@ -61,6 +61,7 @@ final class Confirmation {
         if (!agreed) {
             return 0;
         }
+        members.forEach(member -> departures.remove(member.nodeId()));
         confirmed = ring;
         overdue = false;
         return ring;

@@ -152,9 +152,10 @@ final class Divergence {
      */
     void follow(Tree base, Effects effects) {
         // The votes of a new ring can arrive before its members do. Until they have, only a change shows that the
-        // cluster uses this copy.
+        // cluster uses this copy. If a majority's confirmation is overdue, its other members rely on branches.
         awaitsChange = state.isWritable()
                 && beforeUnacknowledged.get() == null
+                && !(state.confirmation.isOverdue() && ringToConfirm(false) > 0)
                 && !ids(state.members).containsAll(state.votes.cast().keySet());
         follow(base, state.isWritable() && !awaitsChange, effects);
     }
@@ -182,7 +183,9 @@ final class Divergence {
             next = next.withMet(met);
         }
         if (next.branch() == null && writable && !covered) {
-            next = next.with(Branch.from(base).inFlight(state.self.nodeId(), base, tree))
+            // Another member may have announced its changes before this branch begins.
+            long start = next.provenance().branches().beforeUnconfirmed(base.version());
+            next = next.with(Branch.from(base).precededBy(start).inFlight(state.self.nodeId(), base, tree))
                     .with(next.provenance().forkedAt(tree.version()));
             if (!others.isEmpty()) { // their bases include the changes that only this node knows to be under way
                 announce(BranchLog.EMPTY.with(BranchLog.unconfirmed(base.version(), tree.version())), effects);
