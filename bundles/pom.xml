@@ -26,6 +26,7 @@
     <module>node/operations</module>
     <module>node/plugins</module>
     <module>node/provisioning</module>
+    <module>node/rename</module>
     <module>node/runtime</module>
     <module>node/settings-sync</module>
     <module>node/tasks</module>

@@ -37,7 +37,7 @@ record NodeOptions(
         return new NodeOptions(
                 home,
                 request.config().orElse(home.defaultConfig()),
-                request.name(),
+                new NodeName(home).resolve(request.name()),
                 request.mount(),
                 request.rest(),
                 request.ssh(),
@@ -47,6 +47,12 @@ record NodeOptions(
                 pinned,
                 request.safeMode(),
                 request.dropIn());
+    }
+
+    /** Returns these options for a node that was renamed. */
+    NodeOptions withName(String next) {
+        return new NodeOptions(
+                home, config, Optional.of(next), mount, rest, ssh, metrics, engine, alone, pinned, safeMode, dropIn);
     }
 
     /** Returns these options for a cluster member. */

@@ -134,6 +134,7 @@ public final class NodeProgram {
             if (options.hasOwnRing()) {
                 ConfigurationCheck.bindable(members.orElseThrow());
             }
+            options = new NodeName(options.home()).adopt(request.name(), options, members, notices::add);
             var logging = NodeLog.open(options);
             Logger log = logger();
             log.log(Level.INFO, "node {0} starts, process {1,number,#}, home {2}", new Object[] {

@@ -82,7 +82,7 @@ final class ProxmoxMode implements AutoCloseable {
         if (options.pinned()) {
             return options;
         }
-        if (!new PmxcfsRules(home, request.name(), report).apply()) {
+        if (!new PmxcfsRules(home, options.name(), report).apply()) {
             return options.standalone();
         }
         var reason = "the previous start failed with an error that is in the log";
@@ -148,7 +148,7 @@ final class ProxmoxMode implements AutoCloseable {
                 openEndpoints();
                 endpoints.ifPresent(held -> held.setRestarting(false)); // the ring has continued
                 var rules = new PmxcfsRules(
-                        home, request.name(), Logger.getLogger(getClass().getName())::warning);
+                        home, running.name(), Logger.getLogger(getClass().getName())::warning);
                 return !running.pinned() && rules.apply() == running.alone();
             }
             case "check-ring" -> {
@@ -166,7 +166,8 @@ final class ProxmoxMode implements AutoCloseable {
         if (Files.exists(ringUnit) && !Files.isRegularFile(ringUnit)) {
             throw StartException.environment("corosync.service is masked; run 'systemctl unmask corosync'");
         }
-        ConfigurationCheck.bindable(ConfigurationCheck.members(home.defaultConfig(), request.name(), true, home));
+        ConfigurationCheck.bindable(ConfigurationCheck.members(
+                home.defaultConfig(), NodeOptions.of(request).name(), true, home));
     }
 
     private void lock() throws StartException {

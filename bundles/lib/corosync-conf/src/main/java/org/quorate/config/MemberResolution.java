@@ -131,7 +131,10 @@ final class MemberResolution {
     }
 
     private Optional<Member> named(String name, List<Member> members) {
+        var former = FormerNames.of(config.document());
         var self = first(members, member -> member.name().equals(name))
+                .or(() -> first(
+                        members, member -> former.ofNode(member.name()).contains(FormerNames.withoutDomain(name))))
                 .or(() ->
                         first(members, member -> member.entry().ringAddresses().containsValue(name)));
         if (self.isEmpty()) {

@@ -60,7 +60,7 @@ public final class NodelistEdit {
         node.ringAddresses().forEach((link, address) -> keys.put("ring" + link + "_addr", address));
         var grown = file.sections("nodelist").isEmpty()
                 ? file.withSection(file.root(), "nodelist", new LinkedHashMap<>())
-                : file;
+                : FormerNames.release(file, node.name());
         return next(grown.withSection(grown.sections("nodelist").getFirst(), "node", keys));
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.quorate.cli.client.CommandClient;
 import org.quorate.cli.client.NodeLocation;
+import org.quorate.cli.client.RepeatedCommand;
 import org.quorate.cli.options.Commands;
 import org.quorate.cli.options.HomeOption;
 import org.quorate.cli.pve.FileArguments;
@@ -117,7 +118,10 @@ public final class NounProgram {
     }
 
     private int call(String command, List<String> sent) throws StartException {
-        return CommandClient.call(options.resolveHome(branch.name()), command, sent, options.json());
+        var home = options.resolveHome(branch.name());
+        return RepeatedCommand.appliesTo(command)
+                ? RepeatedCommand.call(home, command, sent, options.json())
+                : CommandClient.call(home, command, sent, options.json());
     }
 
     private int help(int exitCode) {

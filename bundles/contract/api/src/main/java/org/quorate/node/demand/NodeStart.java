@@ -17,9 +17,10 @@ public final class NodeStart {
         return !NodeLifecycle.current().hasReached(Phase.RUNNING);
     }
 
-    /** Returns whether this node is starting its built-in services. */
+    /** Returns whether this node is starting its built-in services, or waits for its files to move to its new name. */
     public static boolean isUnderWay() {
-        return !NodeLifecycle.current().hasReached(Phase.STARTING_SERVERS);
+        var lifecycle = NodeLifecycle.current();
+        return !lifecycle.hasReached(Phase.STARTING_SERVERS) || lifecycle.isRenaming();
     }
 
     /** Returns whether a member is starting. The value of an offline node is outdated. */
@@ -34,13 +35,15 @@ public final class NodeStart {
         NodeLifecycle.current().await(Phase.RUNNING);
     }
 
-    /** Returns true when the services have started, or false after the timeout. */
+    /** Returns true when the services have started, or false after the timeout. Does not wait for a rename. */
     public static boolean await(Duration timeout) throws InterruptedException {
         return NodeLifecycle.current().await(Phase.STARTING_SERVERS, timeout);
     }
 
     /** Blocks while this node is starting. */
     public static void await() throws InterruptedException {
-        NodeLifecycle.current().await(Phase.STARTING_SERVERS);
+        var lifecycle = NodeLifecycle.current();
+        lifecycle.await(Phase.STARTING_SERVERS);
+        lifecycle.awaitRenamed();
     }
 }

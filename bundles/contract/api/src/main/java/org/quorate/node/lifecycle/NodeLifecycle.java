@@ -63,6 +63,9 @@ public final class NodeLifecycle {
     /** Guarded by this. A framework without the launcher has no start phases. */
     private Phase phase = Phase.RUNNING;
 
+    /** Guarded by this. */
+    private boolean renaming;
+
     private volatile Mode mode = Mode.ACTIVE;
     private volatile Set<String> features = Set.of();
     private volatile Omissions omissions = new Omissions(Map.of(), Set.of());
@@ -113,6 +116,24 @@ public final class NodeLifecycle {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return hasReached(wanted);
+    }
+
+    /** Returns whether the cluster file system may have this node's files under another name than the one with which it runs. */
+    public synchronized boolean isRenaming() {
+        return renaming;
+    }
+
+    /** Records the state of {@link #isRenaming}. */
+    public synchronized void setRenaming(boolean renaming) {
+        this.renaming = renaming;
+        notifyAll();
+    }
+
+    /** Blocks while {@link #isRenaming} is true. */
+    public synchronized void awaitRenamed() throws InterruptedException {
+        while (renaming) {
+            wait();
+        }
     }
 
     /** Returns the mode that the node was started with. */

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
+import org.quorate.node.lifecycle.NodeLifecycle;
 
 /**
  * Pauses the guests that run on this node although they belong to another one, as a merge can reveal. The other node may run them too.
@@ -50,6 +51,10 @@ final class StrayGuests {
     /** Pauses each stray process. */
     void pauseAll() {
         scheduled.set(false);
+        if (NodeLifecycle.current().isRenaming()) {
+            checkAfter(REPLAY_POLL_MILLIS); // the other node may be this one, under its other name
+            return;
+        }
         try {
             var guests = new HashSet<>(host.active().guests());
             guests.removeIf(guest ->

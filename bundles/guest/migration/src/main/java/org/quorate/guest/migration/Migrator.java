@@ -16,6 +16,7 @@ import org.quorate.peer.PeerConnection;
 import org.quorate.peer.PeerService;
 import org.quorate.pve.formats.FormatException;
 import org.quorate.storage.StorageException;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -44,6 +45,9 @@ final class Migrator implements PeerService {
     }
 
     void migrate(Request request, Consumer<String> log) throws GuestException, InterruptedException {
+        if (Renaming.isUnderWay(services.tree())) {
+            throw Plan.refusal(request, Kind.CONFLICT, Renaming.REFUSAL);
+        }
         Plan.checkNodes(services, request);
         var token = Journal.newToken(request.guest());
         try (var handle = services.guests().acquire(request.guest(), OPERATION, RESERVE_TIMEOUT)) {

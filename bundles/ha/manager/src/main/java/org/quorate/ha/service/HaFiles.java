@@ -26,6 +26,7 @@ import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.view.ClusterView;
 import org.quorate.pve.view.ParsedFile;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.Prompt;
 import org.quorate.tree.TreeEntry;
@@ -41,11 +42,12 @@ final class HaFiles implements HaStore {
     private static final String OWNER = "ha/owner";
     private static final String PLAN = "ha/manager_status";
 
-    private static final String REQUESTS = "ha/requests";
+    static final String REQUESTS = "ha/requests";
 
     private static final byte[] NOTHING = new byte[0];
 
     private final ClusterTree tree;
+    private final RenamedNodes renamed;
     private final ParsedFile<Planned> plan =
             new ParsedFile<>(PLAN, content -> new Planned(Documents.readPlan(content), Documents.readMaster(content)));
     private final ParsedFile<Optional<Owner>> owner =
@@ -59,6 +61,11 @@ final class HaFiles implements HaStore {
     private record Planned(Plan plan, String master) {}
 
     HaFiles(ClusterTree tree) {
+        this(tree, new RenamedNodes(Optional::empty));
+    }
+
+    HaFiles(ClusterTree tree, RenamedNodes renamed) {
+        this.renamed = renamed;
         this.tree = tree;
     }
 
@@ -76,11 +83,14 @@ final class HaFiles implements HaStore {
         }
     }
 
-    /** Refuses an operator's command without quorum. Call it first, because other checks would go by stale files. */
+    /** Refuses an operator's command without quorum, or during a rename. Call it first, because other checks would go by stale files. */
     void requireQuorum() throws HaRefusedException {
         if (!tree.status().quorate()) {
             throw new HaRefusedException("this node has no quorum, so HA cannot be changed;"
                     + " use a node that has quorum, or run 'pvecm explain' to see how to restore it");
+        }
+        if (Renaming.isUnderWay(tree)) {
+            throw new HaRefusedException("HA cannot be changed: " + Renaming.REFUSAL);
         }
     }
 
@@ -128,7 +138,7 @@ final class HaFiles implements HaStore {
 
     @Override
     public Optional<Owner> owner() {
-        return owner.in(tree.snapshot());
+        return owner.in(tree.snapshot()).map(renamed::in);
     }
 
     @Override
@@ -163,7 +173,7 @@ final class HaFiles implements HaStore {
 
     @Override
     public Plan plan() {
-        return plan.in(tree.snapshot()).plan();
+        return renamed.in(plan.in(tree.snapshot()).plan());
     }
 
     @Override
@@ -228,7 +238,7 @@ final class HaFiles implements HaStore {
         return list("nodes").stream().map(TreeEntry::name).toList();
     }
 
-    private static String status(String node) {
+    static String status(String node) {
         return "nodes/" + node + "/lrm_status";
     }
 

@@ -214,7 +214,11 @@ public final class ResourceManager implements HighAvailability, MetricSource {
         this.errors = errors;
         this.context = context;
         this.self = identity.name();
-        this.files = new HaFiles(tree);
+        this.files = new HaFiles(
+                tree,
+                new RenamedNodes(() -> nodes instanceof ActiveConfiguration active
+                        ? Optional.of(active.cluster())
+                        : Optional.empty()));
         this.devices = new FenceDevices(() -> tree.has("ha/fence.cfg"));
         var timeout = Duration.ofSeconds(config.timeout_seconds());
         var memory = new ProcessMemory(lifecycle, self);
@@ -437,6 +441,11 @@ public final class ResourceManager implements HighAvailability, MetricSource {
             }
         }
         LOG.log(Level.DEBUG, "ha: retrying: {0}", e.getMessage());
+    }
+
+    /** Returns whether this node's watchdog is running. */
+    boolean isGuarded() {
+        return controller.isGuarded();
     }
 
     Optional<SelectedWatchdog> watchdogDevice() {

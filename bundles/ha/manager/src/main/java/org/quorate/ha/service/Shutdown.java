@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.FormerNames;
 import org.quorate.ha.control.Controller;
 import org.quorate.ha.control.Departure;
 import org.quorate.node.NodeIdentity;
@@ -97,9 +98,10 @@ final class Shutdown {
 
     private boolean isRemoved() {
         try {
-            var nodes = ClusterConfig.parse(new String(files.read("corosync.conf"), UTF_8), "corosync.conf")
-                    .nodes();
+            var shared = ClusterConfig.parse(new String(files.read("corosync.conf"), UTF_8), "corosync.conf");
+            var nodes = shared.nodes();
             return !nodes.isEmpty()
+                    && !FormerNames.of(shared.document()).contains(self)
                     && nodes.stream()
                             .noneMatch(node -> new NodeIdentity(node.nodeId(), node.name())
                                     .name()

@@ -9,6 +9,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterMembers;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.DeclaredTransports;
+import org.quorate.config.FormerNames;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.Problem;
@@ -57,9 +58,13 @@ public record LocalFile(Path path, Optional<String> name) {
                     "gives node " + self.name() + " no address of this machine",
                     "configure the new addresses; if another machine has replaced this one, run 'pvecm leave --force'");
         }
-        boolean known = next.nodes().stream()
-                .filter(node -> node.name().equals(self.name()))
-                .anyMatch(node -> own.nodes().stream().anyMatch(former -> Removal.isSameNode(former, node)));
+        var formerNames = FormerNames.of(next.document()).ofNode(self.name());
+        boolean renamed =
+                own.nodes().stream().anyMatch(node -> formerNames.contains(FormerNames.withoutDomain(node.name())));
+        boolean known = renamed
+                || next.nodes().stream()
+                        .filter(node -> node.name().equals(self.name()))
+                        .anyMatch(node -> own.nodes().stream().anyMatch(former -> Removal.isSameNode(former, node)));
         if (!known) {
             throw refused(
                     offer.source(),

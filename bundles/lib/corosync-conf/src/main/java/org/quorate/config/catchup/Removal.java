@@ -2,6 +2,7 @@ package org.quorate.config.catchup;
 
 import java.util.Collections;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.FormerNames;
 import org.quorate.config.NodeEntry;
 
 /** Decides whether a new {@code corosync.conf} removes a running node from its cluster. */
@@ -18,6 +19,7 @@ public final class Removal {
                 .toList();
         return next.isNewerThan(inUse)
                 && !kept.isEmpty()
+                && !FormerNames.of(next.document()).contains(name)
                 && kept.stream().noneMatch(node -> node.name().equals(name));
     }
 

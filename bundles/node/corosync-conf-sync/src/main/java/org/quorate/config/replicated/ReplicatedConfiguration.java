@@ -18,6 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.FormerNames;
 import org.quorate.config.catchup.Removal;
 import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
@@ -159,6 +160,7 @@ public final class ReplicatedConfiguration {
         if (starting
                 && shared.isNewerThan(configuration.cluster())
                 && !shared.nodes().isEmpty()
+                && !FormerNames.of(shared.document()).contains(self)
                 && shared.nodes().stream().noneMatch(node -> node.name().equals(self))) {
             stopUnlessSuperseded(shared);
             return true;

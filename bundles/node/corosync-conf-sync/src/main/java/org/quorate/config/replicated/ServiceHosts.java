@@ -7,11 +7,13 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.FormerNames;
 import org.quorate.config.NodelistEdit;
 import org.quorate.ha.HighAvailability;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
 import org.quorate.node.demand.NodeStart;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 
 /** Keeps a node in the node list while it may run HA services, because only a listed node can be fenced. Thread safe. */
@@ -31,8 +33,15 @@ public final class ServiceHosts {
         this.tree = tree;
     }
 
-    /** Refuses a configuration that removes or renames such a node. */
+    /** Refuses a configuration that removes such a node, or renames it without {@code cluster rename}, which suspends HA. */
     void checkKept(ClusterConfig present, ClusterConfig next) throws ConfigurationException {
+        if (tree.has(Renaming.COMMITTED)
+                && !FormerNames.of(present.document()).equals(FormerNames.of(next.document()))) {
+            return;
+        }
+        if (Renaming.isUnderWay(tree)) {
+            throw SharedFile.refused("cannot be changed: " + Renaming.REFUSAL, "");
+        }
         var pending = NodelistEdit.waiting(present.document());
         for (var node : present.nodes()) {
             if (!pending.containsKey(node.name())

@@ -10,6 +10,7 @@ import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.view.ClusterView;
 import org.quorate.pve.view.GuestEntry;
 import org.quorate.spi.guest.ReplicaGuard;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
@@ -51,6 +52,9 @@ record Lineages(ClusterTree tree) {
         for (int attempt = 1; ; attempt++) {
             try {
                 tree.update(path(guest), content -> {
+                    if (Renaming.isUnderWay(tree)) { // one node would pass for two
+                        throw new IOException(Renaming.REFUSAL);
+                    }
                     if (!tree.has(GuestType.QEMU.path(owner, guest))) {
                         throw new IOException("guest " + guest + " no longer belongs to node " + owner);
                     }

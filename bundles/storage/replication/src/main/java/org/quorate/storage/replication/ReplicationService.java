@@ -93,6 +93,9 @@ public final class ReplicationService implements Replications, HealthCheck, Metr
     }
 
     private void survey() {
+        if (site.isRenaming()) {
+            return;
+        }
         try {
             surveyed = new ReplicaSurvey(site).run();
         } catch (IOException e) {

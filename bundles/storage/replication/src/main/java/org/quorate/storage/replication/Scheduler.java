@@ -88,6 +88,9 @@ final class Scheduler {
     }
 
     void tick() throws IOException, TreeException, StorageException, InterruptedException {
+        if (site.isRenaming()) {
+            return;
+        }
         var moved = refresh();
         runs.supervise(this::objection);
         jobs.values()

@@ -6,16 +6,23 @@ import java.util.stream.Stream;
 import org.quorate.guest.GuestControl;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestHandle;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.peer.Peers;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.formats.ReplicationConfig;
 import org.quorate.pve.view.ClusterView;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** The services of this node that a run uses. */
 record Site(String self, ClusterTree tree, GuestControl guests, Peers peers, ReplicaStore store) {
+    /** Returns whether jobs, guests and lineages may disagree about the name of a node. */
+    boolean isRenaming() {
+        return Renaming.isUnderWay(tree) || NodeLifecycle.current().isRenaming();
+    }
+
     private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(60);
 
     /** Reserves a guest, and catches up with the cluster, so that the guest's owner is current. Needs quorum. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ import org.quorate.storage.driver.RbdDriver;
 import org.quorate.storage.driver.SecretFiles;
 import org.quorate.storage.driver.StorageTools;
 import org.quorate.storage.service.StorageCalls.Call;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
 
@@ -96,6 +98,7 @@ public final class NodeStorage implements Volumes, Storages {
     private final Mounts mounts;
     private final StorageTools programs;
     private final CephClients ceph;
+    private final BooleanSupplier isRenaming;
 
     /** Creates the service without accessing any storage. */
     @Activate
@@ -129,6 +132,7 @@ public final class NodeStorage implements Volumes, Storages {
             Duration maxWait) {
         var files = new Definitions(tree, node);
         definitions = files;
+        isRenaming = () -> Renaming.isUnderWay(tree);
         this.mounts = mounts;
         this.programs = programs;
         ceph = new CephClients(run.resolve("ceph"), files::read);
@@ -150,7 +154,8 @@ public final class NodeStorage implements Volumes, Storages {
 
     private boolean isRemoved(String node) {
         var directory = nodes;
-        return directory != null && directory.find(node).isEmpty();
+        // During a rename, claims still have a name that the directory no longer knows.
+        return directory != null && directory.find(node).isEmpty() && !isRenaming.getAsBoolean();
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
