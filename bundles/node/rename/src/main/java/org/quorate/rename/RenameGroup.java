@@ -53,11 +53,6 @@ final class RenameGroup extends GroupClient implements Members {
     }
 
     @Override
-    public List<Integer> ids() {
-        return members();
-    }
-
-    @Override
     public Report ask(int nodeId, Step step, NodeRename names) throws InterruptedException {
         long id = ThreadLocalRandom.current().nextLong();
         var request = message(

@@ -214,7 +214,7 @@ public final class RenameService {
 
     private boolean coordinate() throws InterruptedException {
         try {
-            if (isUnderWay() && group.ids().stream().findFirst().equals(Optional.of(self.nodeId()))) {
+            if (isUnderWay() && group.members().stream().findFirst().equals(Optional.of(self.nodeId()))) {
                 coordinator.advance();
             } else {
                 coordinator.pause();
@@ -237,7 +237,7 @@ public final class RenameService {
                 active.cluster(),
                 active.members(),
                 ring.collect(Collectors.toSet()),
-                group.ids(),
+                group.members(),
                 tree.absentNodes(),
                 unsettled);
     }
