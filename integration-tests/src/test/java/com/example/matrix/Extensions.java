@@ -61,6 +61,9 @@ import org.quorate.spi.operation.Route;
 import org.quorate.spi.quorum.Abstention;
 import org.quorate.spi.quorum.ImpairedVoters;
 import org.quorate.spi.quorum.QuorumDevice;
+import org.quorate.spi.rename.NodeReferences;
+import org.quorate.spi.rename.NodeRename;
+import org.quorate.spi.rename.RenameChanges;
 import org.quorate.spi.storage.Allocation;
 import org.quorate.spi.storage.StorageDriver;
 import org.quorate.spi.storage.StorageLock;
@@ -279,6 +282,14 @@ public final class Extensions {
         @Override
         public List<FileProblem> check(String path, byte[] content) {
             return List.of();
+        }
+    }
+
+    @Component
+    public static final class References implements NodeReferences {
+        @Override
+        public void describe(NodeRename rename, RenameChanges changes) {
+            changes.edit("acme.cfg", rename::replaceInList);
         }
     }
 

@@ -23,8 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("system")
 class PluginFaultMatrixTest extends FaultMatrix {
     /** Their calls come only from users, and none is known to be free of effects. A fault fails that call alone. */
-    private static final Set<String> NOT_CALLED =
-            Set.of("com.example.shellcommand", "com.example.restresource", "com.example.page", "com.example.peer");
+    private static final Set<String> NOT_CALLED = Set.of(
+            "com.example.shellcommand",
+            "com.example.restresource",
+            "com.example.page",
+            "com.example.peer",
+            "com.example.references");
 
     /** It withholds the votes of its node, so it runs only on one node, during its own cases. */
     private static final String ABSTAINER = "com.example.abstainer";

@@ -101,26 +101,27 @@ class RenameTest {
 
     /** The node restarts with an HA owner that names no node of its cluster, and no other node can continue the rename. */
     @Test
-    void theOnlyNodeKeepsItsServiceAndStaysDisarmed() throws Exception {
+    void theOnlyNodeKeepsItsServiceAndTheOperatorsDisarm() throws Exception {
         try (var machines = new BareMachines(directory, NETWORK)) {
             var service = startWithService(machines, 1).machine(1).resolve("a");
             Files.writeString(service, "never restarted");
+            renameOnlyNode(machines, "n1", "w");
+            awaitStatus(machines, "ocf:a +started +w ");
             order(machines, "ha:disarm freeze");
-            awaitStatus(machines, "ocf:a +freeze ");
-            var result = Program.ofDistribution()
-                    .run(
-                            "cluster",
-                            "rename",
-                            "n1",
-                            "x",
-                            "--home",
-                            machines.home(1).toString());
-            assertThat(result.output()).contains("this node restarts", "Node n1 is now x.");
-            awaitStatus(machines, "ocf:a +freeze +x ");
+            renameOnlyNode(machines, "w", "x");
+            awaitStatus(machines, "HA is disarmed.*ocf:a +freeze +x ");
             order(machines, "ha:arm");
             awaitStatus(machines, "ocf:a +started +x ");
             assertThat(service).hasContent("never restarted");
         }
+    }
+
+    private static void renameOnlyNode(BareMachines machines, String oldName, String newName) throws Exception {
+        var home = machines.home(1).toString();
+        assertThat(Program.ofDistribution()
+                        .run("cluster", "rename", oldName, newName, "--home", home)
+                        .output())
+                .contains("this node restarts", "is now " + newName);
     }
 
     /** Starts the nodes, and the service {@code ocf:a} on n1. */

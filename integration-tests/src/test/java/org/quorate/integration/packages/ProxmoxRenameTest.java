@@ -98,7 +98,7 @@ class ProxmoxRenameTest {
         var trigger = machines.start(
                 observer, "new=%s; until %s; do sleep 0.02; done; touch /share/$new".formatted(next, condition));
         var command = "quorate cluster rename " + name + " " + next;
-        var _ = machines.attempt(3, command);
+        assertThat(machines.attempt(3, command).output()).contains("is now " + next);
         assertThat(trigger.finish().exitCode()).isZero();
         killers.forEach(killer -> assertThat(killer.finish().exitCode()).isZero());
         MEMBERS.forEach(host -> hosts.awaitVotes(host, 3));

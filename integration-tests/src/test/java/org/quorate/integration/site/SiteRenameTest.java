@@ -102,7 +102,7 @@ class SiteRenameTest extends OnSite {
         var trigger =
                 observer.start("new=%s; until %s; do sleep 0.02; done; touch /share/$new".formatted(next, condition));
         var command = "quorate cluster rename " + name + " " + next;
-        var _ = n3.attempt(command);
+        assertThat(n3.attempt(command).output()).contains("is now " + next);
         assertThat(trigger.finish().exitCode()).isZero();
         killers.forEach(killer -> assertThat(killer.finish().exitCode()).isZero());
         site.awaitHealthy();

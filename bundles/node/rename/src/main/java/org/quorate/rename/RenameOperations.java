@@ -1,6 +1,5 @@
 package org.quorate.rename;
 
-import java.util.List;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -31,7 +30,7 @@ public final class RenameOperations implements OperationProvider {
     @Operation(
             "Rename a node, its host and every reference to it.\nGuests keep running. HA is suspended meanwhile, and Quorate restarts on that node. After an interruption, repeat the command to wait for the result.")
     @Command("cluster rename {old} {new}")
-    public List<String> rename(
+    public String rename(
             OperationContext context,
             @Name("old")
                     @Field(value = "present name of the node", pattern = "[^\\s./]+", rule = "a name without a domain")
@@ -50,7 +49,7 @@ public final class RenameOperations implements OperationProvider {
                 .command();
         var names = new NodeRename(oldName, newName);
         try {
-            return dryRun ? command.dryRun(names, context::warn) : command.run(names, context::warn);
+            return String.join("\n", dryRun ? command.dryRun(names, context::warn) : command.run(names, context::warn));
         } catch (TreeException e) {
             throw new CommandFailedException("cannot rename node " + oldName + ": " + e.getMessage()
                     + "; see 'pvecm explain', and repeat the command");

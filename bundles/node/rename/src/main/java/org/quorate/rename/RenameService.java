@@ -161,6 +161,9 @@ public final class RenameService {
         if (identity == Identity.OUTDATED) {
             return List.of("it is restarting");
         }
+        if (!tree.has(Renaming.DIRECTORY) && identity == Identity.SETTLED) {
+            return List.of(); // the first rename creates the directory
+        }
         if (NodeStart.awaitsPlugins() || !tree.status().quorate()) {
             return List.of("it is starting, or has no quorum");
         }
@@ -177,8 +180,7 @@ public final class RenameService {
 
     private List<String> resume() throws InterruptedException {
         var problems = participant.resume();
-        if (!problems.equals(logged)
-                && !FormerNames.of(active.cluster().document()).equals(FormerNames.NONE)) {
+        if (!problems.equals(logged)) {
             problems.forEach(problem -> LOG.log(Level.WARNING, "rename: not complete on this node: {0}", problem));
         }
         logged = problems;

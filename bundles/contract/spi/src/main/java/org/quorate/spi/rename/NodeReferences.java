@@ -29,6 +29,6 @@ public interface NodeReferences {
         return Optional.empty();
     }
 
-    /** Ends the suspension, if there is one. Called with quorum after a rename is complete or rolled back, and after the service is registered. */
+    /** Ends the suspension, if there is one. Called with quorum after a rename is complete or rolled back, and later whenever the service is registered. */
     default void resume() throws IOException, TreeException, InterruptedException {}
 }

@@ -17,6 +17,7 @@ import org.quorate.guest.GuestActivity;
 import org.quorate.guest.GuestException;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.pve.view.GuestEntry;
 import org.quorate.support.Overlapping;
@@ -51,6 +52,9 @@ final class GuestMonitor {
 
     /** Polls a guest whose reservation has just ended. */
     void poll(GuestId guest) {
+        if (isRenaming()) {
+            return;
+        }
         try {
             running.remove(guest);
             var activity = host.runtime(guest.type()).activity(guest.id());
@@ -63,7 +67,15 @@ final class GuestMonitor {
         }
     }
 
+    /** Until the files have moved, every running guest would look like that of another node. */
+    private static boolean isRenaming() {
+        return NodeLifecycle.current().isRenaming();
+    }
+
     void pollAll() {
+        if (isRenaming()) {
+            return;
+        }
         var found = new ArrayList<Finding>();
         var newStrays = new HashSet<GuestId>();
         var local = host.files().entries(host.files().node()).toList();

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
 import org.quorate.guest.GuestException.Kind;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.support.DurableFiles;
 import org.quorate.support.LocalFiles;
@@ -186,6 +187,7 @@ final class Journal {
     /** The other bundles and the storage can need a while after the node's start. */
     private void retry(GuestId guest) throws InterruptedException {
         Consumer<String> log = line -> LOG.log(Level.INFO, "after the " + operation + " of " + guest + ": " + line);
+        NodeLifecycle.current().awaitRenamed(); // a settlement must find the guest's file
         for (int attempt = 1; !closed; attempt++) {
             try {
                 begin(guest, Duration.ofDays(1), log).close();

@@ -3,9 +3,11 @@ package org.quorate.guest.service;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,15 @@ public final class Reservations {
     synchronized boolean tryAcquire(GuestId guest, String operation) {
         cancelled.remove(Thread.currentThread());
         return holders.putIfAbsent(guest.id(), new Holder(operation, Thread.currentThread(), false)) == null;
+    }
+
+    /** Describes the reservations for an operator, ordered by guest. */
+    synchronized List<String> describe() {
+        return new TreeMap<>(holders)
+                .entrySet().stream()
+                        .map(held -> "guest " + held.getKey() + " is in use ("
+                                + held.getValue().operation() + ")")
+                        .toList();
     }
 
     synchronized boolean isHeld(GuestId guest) {

@@ -10,7 +10,6 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.KnownNodes;
 import org.quorate.ha.DisarmMode;
-import org.quorate.ha.manager.Disarm;
 import org.quorate.ha.manager.Request;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.demand.Demands;
@@ -25,7 +24,7 @@ import org.quorate.tree.TreeException;
 /** Disarms HA during a rename, and gives the node's claims its new name. */
 @Component
 public final class HaReferences implements NodeReferences {
-    /** The request that restores the previous state. Moving it to the other requests submits it exactly once. */
+    /** The request that arms HA again. Moving it to the other requests submits it exactly once. */
     private static final String RESTORE = "ha/after-rename";
 
     private final ClusterTree tree;
@@ -75,7 +74,11 @@ public final class HaReferences implements NodeReferences {
             return;
         }
         changes.note("disarm HA, and arm it again");
-        if (!stranded.isEmpty() && absent.stream().anyMatch(node -> node.name().equals(rename.oldName()))) {
+        boolean offline = absent.stream().anyMatch(node -> node.name().equals(rename.oldName()));
+        if (offline) {
+            demands.find(ResourceManager.class).ifPresent(ha -> stranded.addAll(ha.servicesOn(rename.oldName())));
+        }
+        if (offline && !stranded.isEmpty()) {
             changes.obstacle("node " + rename.oldName() + " is offline, and has HA services ("
                     + String.join(", ", stranded) + "); start it, or fence it and wait for their recovery");
         }
@@ -114,8 +117,8 @@ public final class HaReferences implements NodeReferences {
         // The master deletes a request after it has written the plan, so this order of reads misses neither.
         if (files.requests().isEmpty()) {
             var disarm = files.plan().disarm();
-            if (!disarm.map(Disarm::mode).equals(Optional.of(DisarmMode.IGNORE))) {
-                disarm(new Request.Arming(disarm.map(Disarm::mode)));
+            if (disarm.isEmpty()) { // otherwise the operator's mode stays
+                disarm();
             } else if (disarm.get().effective()
                     && demands.find(ResourceManager.class)
                             .filter(ResourceManager::isGuarded)
@@ -126,7 +129,8 @@ public final class HaReferences implements NodeReferences {
         return Optional.of("HA is disarming; see 'ha-manager status'");
     }
 
-    private void disarm(Request restore) throws TreeException, InterruptedException {
+    private void disarm() throws TreeException, InterruptedException {
+        var restore = new Request.Arming(Optional.empty());
         ClusterTree.await(tree.put(RESTORE, restore.text().getBytes(UTF_8)));
         files.ask(new Request.Arming(Optional.of(DisarmMode.IGNORE)), self);
         if (!tree.has(RESTORE)) { // another node has seen a rollback in between, and its request precedes this one
