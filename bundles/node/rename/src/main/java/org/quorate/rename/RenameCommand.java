@@ -22,7 +22,9 @@ record RenameCommand(ClusterTree tree, Coordinator coordinator, Supplier<Cluster
     /** Excludes other changes of the node list while the record is written. */
     private static final String LOCK = "file-corosync_conf";
 
-    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
+    /** The lock of a node that has failed expires after 120 s. */
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(130);
+
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int MAX_MENTIONS = 20;
 
@@ -52,7 +54,7 @@ record RenameCommand(ClusterTree tree, Coordinator coordinator, Supplier<Cluster
     List<String> run(NodeRename names, Consumer<String> progress)
             throws CommandFailedException, TreeException, InterruptedException {
         if (!isRecorded(names)) {
-            record(names);
+            record(names, progress);
         }
         awaitEnd(names, progress);
         if (!isDone(names)) {
@@ -126,10 +128,13 @@ record RenameCommand(ClusterTree tree, Coordinator coordinator, Supplier<Cluster
                 + obstacles.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
     }
 
-    private void record(NodeRename names) throws CommandFailedException, TreeException, InterruptedException {
+    private void record(NodeRename names, Consumer<String> progress) throws CommandFailedException, TreeException, InterruptedException {
         var obstacles = plan(names).problems();
         if (!obstacles.isEmpty()) {
             throw refusal(names, obstacles);
+        }
+        if (tree.locks().stream().anyMatch(lock -> lock.name().equals(LOCK) && !lock.expired())) {
+            progress.accept("waiting for the lock of corosync.conf, for up to two minutes");
         }
         try (var _ = tree.lock(LOCK, LOCK_TIMEOUT)) {
             ClusterTree.await(tree.sync());
