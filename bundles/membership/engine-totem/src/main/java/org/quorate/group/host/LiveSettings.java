@@ -147,6 +147,10 @@ final class LiveSettings implements Changeover.Steps {
                     "a member runs corosync, which cannot change its transport or addresses at run time;"
                             + " restart all nodes");
         } else if (openBeside(wanted)) {
+            if (wanted.fingerprint() == current.fingerprint()) {
+                // The members announce the change only after they have received this node's probes.
+                changeover.preparesWithSameFingerprint();
+            }
             host.reconfigureRing(current.beside(wanted));
             next = wanted;
             awaitOthers(wanted);

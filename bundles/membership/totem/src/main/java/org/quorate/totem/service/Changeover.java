@@ -55,6 +55,7 @@ public final class Changeover {
     private long fingerprint;
     private boolean activating;
     private boolean retreating;
+    private boolean preparing;
 
     /** The nodes of which a majority must be members before the switch; empty if any ring may switch. */
     private Set<Integer> electorate = Set.of();
@@ -73,6 +74,16 @@ public final class Changeover {
     /** This node uses that configuration, and there is nothing to wait for. */
     public void uses(long current) {
         begin(0, current);
+    }
+
+    /**
+     * Reports that this node has begun to load a configuration with the fingerprint of its present one, as in a trial of other addresses.
+     * It then does not claim to use that configuration already, and forgets such claims about the present one. No member may have
+     * announced the new configuration yet.
+     */
+    public void preparesWithSameFingerprint() {
+        preparing = true;
+        said.clear();
     }
 
     /** This node has loaded another configuration. */
@@ -108,6 +119,7 @@ public final class Changeover {
         fingerprint = configuration;
         activating = false;
         retreating = false;
+        preparing = false;
     }
 
     /** Whether this node has said that it has loaded another configuration, and does not use it alone yet. */
@@ -172,7 +184,7 @@ public final class Changeover {
     void delivered(int sender, int saidStep, long saidFingerprint) {
         said.put(sender, new Said(saidStep, saidFingerprint));
         if (step == 0) {
-            if (sender != self && saidFingerprint == fingerprint && saidStep != SETTLED) {
+            if (!preparing && sender != self && saidFingerprint == fingerprint && saidStep != SETTLED) {
                 steps.say(SETTLED, fingerprint); // started with what the others are about to use
             }
         } else if (!activating && mayGoOn()) {
