@@ -10,11 +10,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
 import org.quorate.access.AccessRefusedException;
 import org.quorate.access.Invitation;
 import org.quorate.access.Invitations;
 import org.quorate.access.JoinTokens;
 import org.quorate.access.NodeCertificates;
+import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.KnownNodes;
 import org.quorate.rest.request.NodeProxy;
 import org.quorate.status.ClusterStatus;
@@ -47,6 +50,22 @@ public final class Endpoint implements Invitations {
         this.certificates = certificates;
         this.nodes = nodes;
         this.status = status;
+        publish();
+    }
+
+    /** Follows a change of the first link, because other nodes would take a former address for the only one. */
+    @Reference(
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC,
+            updated = "follow",
+            unbind = "forget")
+    void follow(ActiveConfiguration unused) {
+        publish();
+    }
+
+    void forget(ActiveConfiguration unused) {}
+
+    private void publish() {
         // Release 0.2.0 tries only this address; later releases prefer the management address.
         var link = nodes.members().local().addresses().firstEntry().getValue().getAddress();
         status.put(NodeProxy.ADDRESS_KEY, place(link).getBytes(StandardCharsets.UTF_8));

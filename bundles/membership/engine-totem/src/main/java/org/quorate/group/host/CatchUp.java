@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,6 +78,10 @@ public final class CatchUp implements QuorumListener {
 
     // Of the worker.
     private int outdatedRounds;
+
+    /** Includes the links' former addresses, at which a node that has missed a move calls. */
+    private final Set<InetAddress> linkAddresses = new HashSet<>();
+
     private String lastRefusal = "";
 
     /** Listens at once, so that the file is available before this node joins a ring. */
@@ -141,7 +146,8 @@ public final class CatchUp implements QuorumListener {
             key.clear();
             configuration.members().local().addresses().values().stream()
                     .map(InetSocketAddress::getAddress)
-                    .forEach(addresses::add);
+                    .forEach(linkAddresses::add);
+            addresses.addAll(linkAddresses);
             if (round > GRACE_ROUNDS
                     && !quorate
                     && members.size() <= 1

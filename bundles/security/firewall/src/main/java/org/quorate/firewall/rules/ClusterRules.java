@@ -9,6 +9,7 @@ import org.quorate.firewall.rules.Traffic.Ports;
 final class ClusterRules {
     private static final Ports TRANSFERS = new Ports(60000, 60050);
     private static final Ports NETWORK_CHECK = Ports.of(5412);
+    private static final Ports CATCH_UP = Ports.of(60050);
     private static final int DEFAULT_API_PORT = 8006;
 
     private ClusterRules() {}
@@ -54,6 +55,9 @@ final class ClusterRules {
                 "network check",
                 site.attached().plus(localNetwork),
                 Traffic.of(Traffic.UDP, List.of(NETWORK_CHECK)));
+        // A node that has missed a move has other addresses than the cluster expects. The exchange needs the cluster
+        // key.
+        both(rules, "outdated nodes", site.attached(), Traffic.of(Traffic.TCP, List.of(CATCH_UP)));
         for (var network : site.migrationNetworks()) {
             try {
                 both(rules, "migration", Addresses.parse(network), Traffic.of(Traffic.TCP, List.of(TRANSFERS)));
