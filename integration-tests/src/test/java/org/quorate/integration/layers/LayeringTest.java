@@ -355,6 +355,7 @@ class LayeringTest {
                 "input",
                 "node.mode",
                 "config",
+                "config.readdress",
                 "plugin",
                 "plugins.repository",
                 "provisioning..",

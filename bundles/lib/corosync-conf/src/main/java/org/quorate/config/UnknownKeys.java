@@ -28,7 +28,7 @@ final class UnknownKeys {
                     """),
             "nodelist.node", words("""
                     name nodeid quorum_votes votes_to_come come_by ring0_addr ring1_addr ring2_addr ring3_addr ring4_addr ring5_addr
-                    ring6_addr ring7_addr
+                    ring6_addr ring7_addr management_addr
                     """),
             "quorum", words("""
                     provider expected_votes votes two_node wait_for_all last_man_standing last_man_standing_window auto_tie_breaker

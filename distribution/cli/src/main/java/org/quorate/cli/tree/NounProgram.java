@@ -60,7 +60,10 @@ public final class NounProgram {
         // Proxmox VE's programs differ in their exit code for invalid arguments, which the node knows.
         var resolved = FileArguments.resolve(words, arguments, Path.of("").toAbsolutePath());
         sent.addAll(branch.isInProgram() ? resolved : CheckedArguments.of(branch, resolved));
-        return call(noun + ":" + words.get(1), sent);
+        var local = words.equals(OfflineReaddress.COMMAND)
+                ? OfflineReaddress.runIfStopped(branch, arguments, options)
+                : OptionalInt.empty();
+        return local.isPresent() ? local.getAsInt() : call(noun + ":" + words.get(1), sent);
     }
 
     private int runGroup() throws StartException {

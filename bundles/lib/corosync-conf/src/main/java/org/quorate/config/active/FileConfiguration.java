@@ -29,6 +29,8 @@ import org.quorate.config.plan.Configured;
 import org.quorate.config.plan.Moment;
 import org.quorate.config.plan.Plan;
 import org.quorate.config.plan.Planner;
+import org.quorate.config.readdress.LocalMachine;
+import org.quorate.input.IoErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.node.mode.PassiveMode;
@@ -106,7 +108,22 @@ public final class FileConfiguration {
         }
     }
 
+    /** Runs for a file, but never for a trial, so that the hosts file needs no revert. */
+    private void followManagementAddresses(Configured loaded) {
+        try {
+            LocalMachine.of(home.root())
+                    .follow(loaded.cluster(), loaded.members().local().name(), List.of())
+                    .forEach(change -> LOG.log(INFO, "new management address in " + change));
+        } catch (IOException e) {
+            LOG.log(
+                    ERROR,
+                    "cannot write the management addresses of corosync.conf to " + IoErrors.withPath(e)
+                            + "; fix that, and run 'quorate config reload'");
+        }
+    }
+
     private void resolveHostName(Configured loaded) {
+        followManagementAddresses(loaded);
         var link = firstLink(loaded);
         if (HostAddresses.appliesTo(link)) {
             host.resolve();

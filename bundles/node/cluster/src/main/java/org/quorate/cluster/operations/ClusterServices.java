@@ -67,7 +67,7 @@ record ClusterServices(Demands demands) {
                 find(QuorumAdvisor.class).map(action).orElse(Impact.NONE), confirmed, context::warn, context::confirm);
     }
 
-    private boolean isStandalone() {
+    boolean isStandalone() {
         return find(KnownNodes.class)
                 .filter(nodes -> nodes.clusterName().isEmpty())
                 .isPresent();

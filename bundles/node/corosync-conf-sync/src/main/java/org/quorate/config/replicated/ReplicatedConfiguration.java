@@ -19,6 +19,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.catchup.Removal;
+import org.quorate.config.readdress.Provisional;
 import org.quorate.config.ring.RingExit;
 import org.quorate.node.FatalErrors;
 import org.quorate.ring.ClusterReload;
@@ -179,7 +180,8 @@ public final class ReplicatedConfiguration {
     private void reportNotNewer(String text) throws ConfigurationException {
         var content = seen;
         Runnable warning = () -> {
-            if (Arrays.equals(content, seen)) {
+            if (Arrays.equals(content, seen)
+                    && !Provisional.is(configuration.cluster().document())) {
                 LOG.log(
                         Level.WARNING,
                         "{0}: ignored, because its config_version is not higher than the active version {1}; increase it",

@@ -158,8 +158,12 @@ public final class ReplicatedTrials implements ConfigurationTrials {
                 && isInEffect();
     }
 
-    /** Returns whether the ring uses the configured transport and exactly the configured addresses. */
     private boolean isInEffect() {
+        return isInEffect(ring, configuration);
+    }
+
+    /** Returns whether the ring uses the configured transport and exactly the configured addresses. */
+    static boolean isInEffect(ClusterRing ring, ActiveConfiguration configuration) {
         var status = ring.status();
         var wanted = configuration.members().nodes().stream()
                 .flatMap(node -> node.addresses().entrySet().stream()

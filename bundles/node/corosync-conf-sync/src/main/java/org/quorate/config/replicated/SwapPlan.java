@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ClusterTransport.SwapException;
 import org.quorate.config.CorosyncConf;
-import org.quorate.config.replicated.TransportSurvey.Report;
+import org.quorate.config.replicated.MemberSurvey.Report;
 
 /**
  * How a swap changes {@code corosync.conf}.
@@ -55,7 +55,7 @@ record SwapPlan(Method method, CorosyncConf next) {
         refuseIfAny(problems);
 
         var present = facts.present;
-        long digest = TransportSurvey.digest(present.document());
+        long digest = MemberSurvey.digest(present.document());
         var differing = new ArrayList<>(facts.reports.entrySet().stream()
                 .filter(report -> report.getValue().digest() != digest)
                 .map(Map.Entry::getKey)
@@ -74,7 +74,7 @@ record SwapPlan(Method method, CorosyncConf next) {
                 .max(Long::compareUnsigned)
                 .orElseThrow();
         if (facts.shared
-                .filter(file -> TransportSurvey.digest(file.document()) != digest)
+                .filter(file -> MemberSurvey.digest(file.document()) != digest)
                 .isPresent()) {
             differing.add("the cluster file system");
         }

@@ -1,11 +1,12 @@
 package org.quorate.config.replicated;
 
+import static org.quorate.config.replicated.Polling.await;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -16,8 +17,8 @@ import org.quorate.config.ClusterMembers.ResolvedNode;
 import org.quorate.config.ClusterTransport;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
+import org.quorate.config.replicated.MemberSurvey.Report;
 import org.quorate.config.replicated.SwapPlan.Method;
-import org.quorate.config.replicated.TransportSurvey.Report;
 import org.quorate.config.replicated.trial.Trial;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
@@ -30,14 +31,13 @@ public final class TransportSwap implements ClusterTransport {
     /** The members revert after this time if the calling node fails, or if the new transport breaks the ring. */
     private static final Duration WINDOW = Duration.ofSeconds(30);
 
-    private static final Duration POLL = Duration.ofMillis(50);
     private static final String UNCHANGED = "\nnothing was changed";
 
     private final ActiveConfiguration configuration;
     private final ClusterRing ring;
     private final RingControl control;
     private final ReplicatedTrials trials;
-    private final TransportSurvey survey;
+    private final MemberSurvey survey;
     private final SharedFile file;
 
     /** The rest of a swap, which runs without the lock. */
@@ -52,7 +52,7 @@ public final class TransportSwap implements ClusterTransport {
             @Reference ClusterRing ring,
             @Reference RingControl control,
             @Reference ReplicatedTrials trials,
-            @Reference TransportSurvey survey) {
+            @Reference MemberSurvey survey) {
         this.configuration = configuration;
         this.ring = ring;
         this.control = control;
@@ -247,7 +247,7 @@ public final class TransportSwap implements ClusterTransport {
 
     private Map<String, Report> ask(String name) throws InterruptedException {
         var reports = new TreeMap<String, Report>();
-        survey.ask(name, ring.status().members())
+        survey.ask(MemberSurvey.Question.TRANSPORT, name, ring.status().members())
                 .forEach((node, report) -> reports.put(trials.names(List.of(node)), report));
         return reports;
     }
@@ -288,16 +288,5 @@ public final class TransportSwap implements ClusterTransport {
 
     private static String inUse(String name) {
         return name + " is in use";
-    }
-
-    private static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) {
-                return false;
-            }
-            Thread.sleep(POLL);
-        }
-        return true;
     }
 }

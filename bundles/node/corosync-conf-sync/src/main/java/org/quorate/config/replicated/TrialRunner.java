@@ -128,7 +128,14 @@ final class TrialRunner extends GroupClient implements TrialState.Host {
     @Override
     protected void membersChanged(List<Integer> joined, List<Integer> left) {
         var present = Set.copyOf(members());
-        run(() -> state.membersChanged(present, Set.copyOf(joined)));
+        run(() -> {
+            state.membersChanged(present, Set.copyOf(joined));
+            // A node that restarts has the old addresses. It must find the ring there before HA fences it.
+            if (!left.isEmpty()
+                    && state.status().filter(now -> Readdress.owns(now.trial())).isPresent()) {
+                state.abort("a node has left the cluster");
+            }
+        });
     }
 
     @Override

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.ConfigurationException;
+import org.quorate.config.replicated.MemberSurvey.Report;
 import org.quorate.config.replicated.SwapPlan.Facts;
 import org.quorate.config.replicated.SwapPlan.Method;
-import org.quorate.config.replicated.TransportSurvey.Report;
 
 class SwapPlanTest {
     private static ClusterConfig file(int version, String transport, String more) throws ConfigurationException {
@@ -42,7 +42,7 @@ class SwapPlanTest {
     }
 
     private static Report report(ClusterConfig file) {
-        return new Report(file.configVersion(), TransportSurvey.digest(file.document()), "");
+        return new Report(file.configVersion(), MemberSurvey.digest(file.document()), "");
     }
 
     private static void assertPlan(Facts facts, Method method, int version) throws Exception {

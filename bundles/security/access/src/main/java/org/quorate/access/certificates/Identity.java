@@ -29,6 +29,10 @@ record Identity(PrivateKey key, X509Certificate certificate) {
 
     /** Returns whether the certificate is valid for an IP address. */
     boolean covers(InetAddress address) {
+        return covers(certificate, address);
+    }
+
+    static boolean covers(X509Certificate certificate, InetAddress address) {
         try {
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -22,6 +23,7 @@ import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.CorosyncConf;
 import org.quorate.group.GroupMember;
 import org.quorate.group.ProcessGroups;
+import org.quorate.node.NodeHome;
 import org.quorate.ring.ClusterRing;
 import org.quorate.ring.RingControl;
 import org.quorate.support.Sha256;
@@ -31,17 +33,16 @@ import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 
 /**
- * Asks the members whether they can switch to a transport. Nodes before release 0.4.0 are not in the group. Thread safe.
+ * Asks the members about a change of transport or addresses. Nodes before release 0.4.0 are not in the group. Thread safe.
  *
  * <pre>
- * question | 1 | id u64 | name, UTF-8 |
+ * question | 1, or 3 to 5 | id u64 | subject, UTF-8 |
  * report   | 2 | id u64 | version u64 | digest u64 | problem, UTF-8 |
  * </pre>
  */
-@Component(service = TransportSurvey.class, immediate = true)
-public final class TransportSurvey extends GroupClient {
+@Component(service = MemberSurvey.class, immediate = true)
+public final class MemberSurvey extends GroupClient {
     private static final String GROUP = "quorate.config.transport";
-    private static final byte QUESTION = 1;
     private static final byte REPORT = 2;
     private static final int HEADER_BYTES = 1 + Long.BYTES;
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(1);
@@ -49,18 +50,37 @@ public final class TransportSurvey extends GroupClient {
     /** A plugin has 3 s each to open and to close, and is opened twice if it shares sockets. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
+    /** What the members are asked. */
+    enum Question {
+        /** Whether they can open the named transport. */
+        TRANSPORT(1),
+        /** {@link MemberMove#preview} */
+        PREVIEW_MOVE(3),
+        /** {@link MemberMove#pending} */
+        PENDING_MOVE(4),
+        /** {@link MemberMove#finish} */
+        FINISH_MOVE(5);
+
+        private final byte type;
+
+        Question(int type) {
+            this.type = (byte) type;
+        }
+    }
+
     /**
      * The state of one node.
      *
      * @param version the unsigned {@code config_version} in use
      * @param digest the {@link #digest} of its file
-     * @param problem why the node cannot switch; empty if it can
+     * @param problem the reply to the question; empty if the node has nothing to report
      */
     record Report(long version, long digest, String problem) {}
 
     private final ActiveConfiguration configuration;
     private final ClusterRing ring;
     private final RingControl control;
+    private final MemberMove move;
     private final Requests<Long, Report> requests = newRequests();
     private final ScheduledExecutorService worker = Supervised.executor(
             Thread.ofVirtual().name("quorate-transport-survey").factory());
@@ -70,15 +90,17 @@ public final class TransportSurvey extends GroupClient {
 
     /** Joins the group. */
     @Activate
-    public TransportSurvey(
+    public MemberSurvey(
             @Reference ProcessGroups groups,
             @Reference ActiveConfiguration configuration,
             @Reference ClusterRing ring,
-            @Reference RingControl control) {
+            @Reference RingControl control,
+            @Reference NodeHome home) {
         super(groups, GROUP);
         this.configuration = configuration;
         this.ring = ring;
         this.control = control;
+        this.move = new MemberMove(configuration, ring, control, () -> Optional.ofNullable(tree), home.root());
         join();
     }
 
@@ -99,13 +121,13 @@ public final class TransportSurvey extends GroupClient {
     }
 
     /** Returns the reports of those of the nodes that are in the group, by node id. A missing reply becomes a problem. */
-    Map<Integer, Report> ask(String transport, Collection<Integer> nodes) throws InterruptedException {
+    Map<Integer, Report> ask(Question question, String subject, Collection<Integer> nodes) throws InterruptedException {
         long id = ThreadLocalRandom.current().nextLong();
         var replies = new TreeMap<Integer, CompletableFuture<Report>>();
         nodes.stream()
                 .filter(members()::contains)
                 .forEach(node -> replies.put(node, requests.expect(node, id, TIMEOUT)));
-        var _ = trySend(SEND_TIMEOUT, header(QUESTION, id), StandardCharsets.UTF_8.encode(transport));
+        var _ = trySend(SEND_TIMEOUT, header(question.type, id), StandardCharsets.UTF_8.encode(subject));
         var reports = new TreeMap<Integer, Report>();
         for (var reply : replies.entrySet()) {
             try {
@@ -125,9 +147,11 @@ public final class TransportSurvey extends GroupClient {
         }
         byte type = in.get();
         long id = in.getLong();
-        if (type == QUESTION) {
-            var transport = StandardCharsets.UTF_8.decode(in).toString();
-            worker.execute(() -> reply(id, transport));
+        var question =
+                Stream.of(Question.values()).filter(known -> known.type == type).findFirst();
+        if (question.isPresent()) {
+            var subject = StandardCharsets.UTF_8.decode(in).toString();
+            worker.execute(() -> reply(id, question.get(), subject));
         } else if (type == REPORT && in.remaining() >= 2 * Long.BYTES) {
             requests.replied(
                     sender.nodeId(),
@@ -139,8 +163,16 @@ public final class TransportSurvey extends GroupClient {
         }
     }
 
-    private void reply(long id, String transport) {
-        var problem = problem(transport).orElse("");
+    private void reply(long id, Question question, String subject) {
+        var problem = tree == null
+                ? "its cluster file system is not running, so it would not receive the change;"
+                        + " see 'quorate bundle list' there"
+                : switch (question) {
+                    case TRANSPORT -> transportProblem(subject).orElse("");
+                    case PREVIEW_MOVE -> move.preview(subject);
+                    case PENDING_MOVE -> move.pending(subject);
+                    case FINISH_MOVE -> move.finish(subject);
+                };
         var cluster = configuration.cluster();
         var state = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(cluster.configVersion())
@@ -149,11 +181,7 @@ public final class TransportSurvey extends GroupClient {
         var _ = trySend(SEND_TIMEOUT, header(REPORT, id), state, StandardCharsets.UTF_8.encode(problem));
     }
 
-    private Optional<String> problem(String transport) {
-        if (tree == null) {
-            return Optional.of("its cluster file system is not running, so it would not receive the change;"
-                    + " see 'quorate bundle list' there");
-        }
+    private Optional<String> transportProblem(String transport) {
         return ring.status().transport().equals(Optional.of(transport))
                 ? Optional.empty()
                 : control.checkTransport(transport);
