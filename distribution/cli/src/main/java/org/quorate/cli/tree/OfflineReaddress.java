@@ -30,6 +30,7 @@ import org.quorate.provisioning.home.HomeDatabase;
 /** Runs {@code cluster readdress --offline} for a stopped node, which may be unable to start with its old addresses. */
 final class OfflineReaddress {
     static final List<String> COMMAND = List.of("cluster", "readdress");
+    private static final String CONFIGURATION = "etc/corosync.conf";
 
     private OfflineReaddress() {}
 
@@ -41,12 +42,14 @@ final class OfflineReaddress {
                 .values()
                 .forEach((name, given) -> values.put(name, given.getLast()));
         var home = options.resolveHome(command.name());
-        if (!isSet(values, "offline") || Files.notExists(home.resolve("run"))) {
+        if (!isSet(values, "offline") || Files.notExists(home.resolve(CONFIGURATION))) {
             return OptionalInt.empty();
         }
         try {
             NodeLocation.checkOwner(command.name(), home);
-            var lock = HomeLock.tryTake(new HomeDirectories(home));
+            var directories = new HomeDirectories(home);
+            directories.create();
+            var lock = HomeLock.tryTake(directories);
             if (lock.isEmpty()) {
                 return OptionalInt.empty();
             }
@@ -66,7 +69,7 @@ final class OfflineReaddress {
         try {
             var files = HomeDatabase.of(home);
             return new OfflineMove(
-                            home.resolve("etc/corosync.conf"),
+                            home.resolve(CONFIGURATION),
                             Optional.empty(),
                             LocalMachine.of(home),
                             false,

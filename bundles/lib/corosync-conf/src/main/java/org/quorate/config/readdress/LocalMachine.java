@@ -1,5 +1,6 @@
 package org.quorate.config.readdress;
 
+import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -78,6 +79,7 @@ public record LocalMachine(
         } catch (IOException e) {
             report.obstacle(self + ": cannot read " + IoErrors.withPath(e));
         }
+        moves.sort(Comparator.comparing(Move::subject)); // all nodes then word a warning alike
         if (wanted.node(self).filter(node -> node.management().isEmpty()).isPresent()) {
             var current = resolver.resolve(hostName);
             edit.moves().stream()

@@ -9,7 +9,6 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.ActiveConfiguration;
 import org.quorate.config.ConfigurationException;
-import org.quorate.config.CorosyncConf;
 import org.quorate.config.readdress.Provisional;
 import org.quorate.threads.DelayedTask;
 import org.quorate.threads.Supervised;
@@ -62,7 +61,7 @@ public final class MoveCompletion {
 
     private void complete() {
         try {
-            if (isProvisional() && !configuration.isOnTrial() && Splits.isCurrent(tree)) {
+            if (!configuration.isOnTrial() && Splits.isCurrent(tree) && isDue()) {
                 publish();
             }
         } catch (ConfigurationException e) {
@@ -83,24 +82,26 @@ public final class MoveCompletion {
     private void publish() throws ConfigurationException, InterruptedException {
         try (var _ = file.lock()) {
             file.awaitWritable();
-            var present = file.present();
-            if (Provisional.is(present)) {
-                requireNoOtherChange(present);
-                var next = Provisional.completed(present);
+            if (isDue()) {
+                var next = Provisional.completed(file.present());
                 file.check(next);
                 file.write(next);
             }
         }
     }
 
-    /** A replicated file with the same version has a change that this node's file lacks, and which must not be lost silently. */
-    private void requireNoOtherChange(CorosyncConf present) throws ConfigurationException {
-        var own = configuration.cluster();
-        var shared = file.shared().orElse(null);
-        if (shared != null
-                && shared.configVersion() == own.configVersion()
-                && !shared.document().text().equals(present.text())) {
-            throw SharedFile.refused("has a change that this node's file lacks", Splits.remedy(own.configVersion()));
+    /** Returns whether the newest file is provisional. Another replicated file with its version has a change that must not be lost. */
+    private boolean isDue() throws ConfigurationException {
+        var present = file.presentConfiguration();
+        if (!Provisional.is(present.document())) {
+            return false;
         }
+        if (file.shared()
+                .filter(shared -> !present.isNewerThan(shared)
+                        && !shared.document().text().equals(present.document().text()))
+                .isPresent()) {
+            throw SharedFile.refused("has a change that this node's file lacks", Splits.remedy(present.configVersion()));
+        }
+        return true;
     }
 }
