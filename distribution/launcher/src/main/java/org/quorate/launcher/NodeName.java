@@ -61,7 +61,7 @@ record NodeName(HomeDirectories home) {
         // The rename bundle ends this once it has found the node's files under the present name.
         NodeLifecycle.current().setRenaming(members.isPresent());
         remember(option, Optional.of(self), report);
-        if (HostName.isManaged()) {
+        if (HostName.isManagedBy(home.root())) {
             renameHost(former, FormerNames.withoutDomain(self), report);
         }
         return options.name().isPresent() ? options.withName(self) : options;

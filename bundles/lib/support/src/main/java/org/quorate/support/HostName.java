@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,9 +19,10 @@ public final class HostName {
 
     private HostName() {}
 
-    /** Returns whether this process is the machine's Quorate service. Any other node, such as one of a demo, leaves the machine alone. */
-    public static boolean isManaged() {
-        return Systemd.service().equals(Optional.of("quorate.service"));
+    /** Returns whether a home is that of the machine's Quorate service. Any other node, such as one of a demo, leaves the machine alone. */
+    public static boolean isManagedBy(Path home) {
+        var service = System.getenv("QUORATE_SYSTEM_HOME"); // set by the packages' bin/quorate
+        return service != null && Path.of(service).normalize().equals(home.normalize());
     }
 
     /** Returns the kernel's host name, without its domain. */
@@ -44,26 +45,30 @@ public final class HostName {
 
     /** Replaces the name in {@link #HOSTS}, unless the administrator has already added the new one. */
     public static void replaceInHosts(String oldName, String newName) throws IOException {
-        if (!isIn(HOSTS, newName)) {
-            replaceIn(HOSTS, oldName, newName);
-        }
+        edit(HOSTS, text -> replacedInHosts(text, oldName, newName));
+    }
+
+    /** Returns the text that {@link #replaceInHosts} would write. */
+    public static String replacedInHosts(String text, String oldName, String newName) {
+        return isIn(text, newName) ? text : replace(text, oldName, newName);
     }
 
     /** Gives this machine the new name wherever it has the old one. The name resolves before the kernel gets it. */
     public static void adopt(String oldName, String newName) throws IOException, InterruptedException {
         replaceInHosts(oldName, newName);
         for (var file : OWN_FILES) {
-            replaceIn(file, oldName, newName);
+            edit(file, text -> replace(text, oldName, newName));
         }
         if (current().equalsIgnoreCase(oldName)) {
             var _ = Systemd.run(List.of("hostname", replace(withDomain(), oldName, newName)));
         }
     }
 
-    private static void replaceIn(Path file, String oldName, String newName) throws IOException {
-        if (isIn(file, oldName)) {
-            var text = replace(Files.readString(file, ISO_8859_1), oldName, newName);
-            DurableFiles.write(file.toRealPath(), text.getBytes(ISO_8859_1));
+    private static void edit(Path file, UnaryOperator<String> edit) throws IOException {
+        var before = Files.exists(file) ? Files.readString(file, ISO_8859_1) : "";
+        var after = edit.apply(before);
+        if (!after.equals(before)) {
+            DurableFiles.write(file.toRealPath(), after.getBytes(ISO_8859_1));
         }
     }
 

@@ -1,5 +1,7 @@
 package org.quorate.config.readdress;
 
+import org.quorate.config.FormerNames;
+import org.quorate.support.HostName;
 import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -36,11 +38,8 @@ public record LocalMachine(
 
     /** Returns the machine of the node in a home. */
     public static LocalMachine of(Path home) {
-        // The packages' bin/quorate names the home of quorate.service.
-        var service = Optional.ofNullable(System.getenv("QUORATE_SYSTEM_HOME"))
-                .filter(path -> Path.of(path).normalize().equals(home.normalize()));
         return new LocalMachine(
-                service.map(_ -> Path.of("/etc")),
+                Optional.of(Path.of("/etc")).filter(_ -> HostName.isManagedBy(home)),
                 home.resolve("state/management-addresses"),
                 readHostName(),
                 LocalAddresses.system(),
@@ -49,9 +48,7 @@ public record LocalMachine(
 
     private static String readHostName() {
         try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname"))
-                    .strip()
-                    .split("\\.", 2)[0];
+            return HostName.current();
         } catch (IOException _) {
             return "localhost";
         }
@@ -168,7 +165,7 @@ public record LocalMachine(
                 }
             }
             var file = etc.get().resolve("hosts");
-            var edit = edit(new HostsFile(read(file)), self, management);
+            var edit = edit(withCurrentNames(read(file), config), self, management);
             if (!edit.changes().isEmpty()) {
                 DurableFiles.write(file.toRealPath(), edit.next().text().getBytes(ISO_8859_1));
             }
@@ -177,6 +174,15 @@ public record LocalMachine(
             }
             return edit.changes().stream().map(change -> file + ": " + change).toList();
         }
+    }
+
+    /** A node that was off may have missed a rename too, and would not find the renamed node's line. */
+    private static HostsFile withCurrentNames(String hosts, ClusterConfig config) {
+        var text = hosts;
+        for (var name : FormerNames.of(config.document()).currentNames().entrySet()) {
+            text = HostName.replacedInHosts(text, name.getKey(), name.getValue());
+        }
+        return new HostsFile(text);
     }
 
     private HostsEdit edit(HostsFile present, String self, SortedMap<String, InetAddress> management) {

@@ -1,5 +1,7 @@
 package org.quorate.config.readdress;
 
+import org.quorate.config.FormerNames;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.config.readdress.Samples.edit;
 import static org.quorate.config.readdress.Samples.list;
@@ -65,6 +67,13 @@ class LocalMachineTest {
         assertThat(machine().follow(next, "n1", List.of())).isEmpty();
         machine().follow(next, "n1", List.of("n2"));
         assertThat(etc.resolve("hosts")).hasContent(HOSTS.replace("192.0.2.2", "10.9.0.2"));
+    }
+
+    @Test
+    void aNodeThatAlsoMissedARenameFindsTheLine() throws IOException {
+        var renamed = Samples.config(FormerNames.rename(next.document(), "n2", "second", Map.of()).text());
+        machine().follow(renamed, "n1", List.of());
+        assertThat(etc.resolve("hosts")).hasContent(MOVED.replace("n2", "second"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.rename.files;
 
+import org.quorate.node.NodeHome;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -26,10 +27,12 @@ public final class Machine implements NodeReferences {
     private static final Path DRBD = Path.of("/etc/drbd.d");
 
     private final String self;
+    private final boolean managed;
 
     /** Called by the component runtime. */
     @Activate
-    public Machine(@Reference NodeIdentity self) {
+    public Machine(@Reference NodeIdentity self, @Reference NodeHome home) {
+        this.managed = HostName.isManagedBy(home.root());
         this.self = self.name();
     }
 
@@ -39,7 +42,7 @@ public final class Machine implements NodeReferences {
         if (renamed) {
             changes.note("restart Quorate");
         }
-        if (!HostName.isManaged()) {
+        if (!managed) {
             return;
         }
         boolean listed = HostName.isIn(HostName.HOSTS, rename.oldName());
