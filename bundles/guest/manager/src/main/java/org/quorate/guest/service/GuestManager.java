@@ -78,7 +78,9 @@ public final class GuestManager implements Guests, HealthCheck {
         images = () -> demands.find(DiskImages.class);
         if (boot.startsGuests()) {
             recover();
-            coldStart = Thread.ofVirtual().name("quorate-cold-start").start(Supervised.logged(this::coldStart));
+            coldStart = Thread.ofVirtual()
+                    .name("quorate-cold-start")
+                    .start(Supervised.logged(() -> coldStartAfterImport(boot)));
         }
     }
 
@@ -98,6 +100,15 @@ public final class GuestManager implements Guests, HealthCheck {
     void recover() {
         backups.recover();
         restores.recover();
+    }
+
+    private void coldStartAfterImport(MachineBoot boot) {
+        try {
+            boot.awaitImport();
+            coldStart();
+        } catch (InterruptedException _) {
+            // the bundle is stopping
+        }
     }
 
     void coldStart() {

@@ -35,6 +35,7 @@ import org.quorate.storage.StorageStatus;
 import org.quorate.storage.StorageUsage;
 import org.quorate.storage.Storages;
 import org.quorate.storage.Volumes;
+import org.quorate.support.StagedGuests;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeWatch;
@@ -93,7 +94,7 @@ public final class LocalGuests implements GuestControl {
                 new GuestMeasurements(() -> Optional.ofNullable(status), InstantSource.system()),
                 new HaltedGuests(host, this::usage, InstantSource.system()),
                 job -> Thread.ofVirtual().name("quorate-guest-cleanup").start(Supervised.logged(job)));
-        var strays = new StrayGuests(host, strayTimer);
+        var strays = new StrayGuests(host, strayTimer, new StagedGuests(home.state()));
         watch = tree.watch("nodes", strays::changed);
         // Last, because nothing would stop the timers if the constructor failed.
         var _ = timer.scheduleWithFixedDelay(monitor::pollAll, MONITOR_SECONDS / 2, MONITOR_SECONDS, TimeUnit.SECONDS);

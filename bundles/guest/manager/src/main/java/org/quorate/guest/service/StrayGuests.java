@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.events.Severity;
 import org.quorate.guest.GuestException;
+import org.quorate.support.StagedGuests;
 
 /**
  * Pauses the guests that run on this node although they belong to another one, as a merge can reveal. The other node may run them too.
@@ -25,11 +26,13 @@ final class StrayGuests {
 
     private final GuestHost host;
     private final ScheduledExecutorService timer;
+    private final StagedGuests staged;
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    StrayGuests(GuestHost host, ScheduledExecutorService timer) {
+    StrayGuests(GuestHost host, ScheduledExecutorService timer, StagedGuests staged) {
         this.host = host;
         this.timer = timer;
+        this.staged = staged;
     }
 
     /** Schedules {@link #pauseAll}, after a change of the files. Does not block. */
@@ -54,6 +57,8 @@ final class StrayGuests {
             var guests = new HashSet<>(host.active().guests());
             guests.removeIf(guest ->
                     host.files().tree().has(guest.type().path(host.files().node(), guest.id())));
+            // The cluster's guest with the ID of one that awaits its import is another guest, with other disks.
+            guests.removeIf(guest -> staged.has(guest.type().path(host.files().node(), guest.id())));
             for (var guest : guests) {
                 if (host.files().mayReturn(guest)) {
                     checkAfter(REPLAY_POLL_MILLIS); // the replay can end as a conflict, which changes no guest's file

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.pve.formats.GuestType;
+import org.quorate.support.StagedGuests;
 
 class StrayGuestsTest {
     private static final GuestId GUEST = new GuestId(GuestType.QEMU, 100);
@@ -19,13 +21,15 @@ class StrayGuestsTest {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
     private final TestNode node;
+    private final StagedGuests staged;
     private final StrayGuests strays;
 
     StrayGuestsTest(@TempDir Path root) throws Exception {
         node = new TestNode(root);
         node.vm(100, "ide0: local:100/a.raw");
         node.power(100, "start");
-        strays = new StrayGuests(node.host, timer);
+        staged = new StagedGuests(root.resolve("state"));
+        strays = new StrayGuests(node.host, timer, staged);
         timer.shutdown(); // the tests call it themselves
     }
 
@@ -36,6 +40,15 @@ class StrayGuestsTest {
     private boolean isPausedAfterACheck() {
         strays.pauseAll();
         return node.events.stream().anyMatch(event -> event.startsWith("guest.suspended 100"));
+    }
+
+    @Test
+    void leavesAGuestRunningWhoseImportMeetsAnotherGuestWithItsId() throws Exception {
+        moveToN2();
+        staged.write(Map.of("nodes/n1/qemu-server/100.conf", new byte[0]));
+        assertThat(isPausedAfterACheck()).isFalse();
+        staged.delete();
+        assertThat(isPausedAfterACheck()).isTrue();
     }
 
     @Test

@@ -40,6 +40,7 @@ import org.quorate.node.demand.OnDemand;
 import org.quorate.node.demand.Subsystem;
 import org.quorate.pve.formats.FirewallFile;
 import org.quorate.ring.ClusterRing;
+import org.quorate.support.StagedGuests;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeWatch;
@@ -108,7 +109,9 @@ public final class FirewallService implements Firewall {
         this.sources = sources;
         attachments = new Attachments(home.run().resolve("firewall/guests"));
         stateFile = home.state().resolve("firewall");
-        intact = new IntactFiles(sources::text, home.state().resolve("firewall-files"));
+        intact = new IntactFiles(
+                new JoiningFiles(sources::text, new StagedGuests(home.state())),
+                home.state().resolve("firewall-files"));
         review = new Review(sources);
         enforcer = new Enforcer(
                 kernel,
