@@ -1,7 +1,9 @@
 package org.quorate.launcher;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.GuestStaging;
 import org.quorate.provisioning.home.HomeDatabase;
 import org.quorate.provisioning.home.HomeLocker;
 import org.quorate.provisioning.home.JoinTransaction;
@@ -42,6 +44,11 @@ public final class ProvisioningBridge {
         } catch (ProvisioningException e) {
             throw translate(e);
         }
+    }
+
+    /** Updates the guests that are staged for a join below Proxmox VE. */
+    static void refreshStagedGuests(Path home) throws IOException {
+        new GuestStaging(home).refresh();
     }
 
     /** Returns whether the stored cluster file system contains a path. */

@@ -139,6 +139,7 @@ final class ProxmoxMode implements AutoCloseable {
             case "release" -> {
                 endpoints.ifPresent(HeldEndpoints::release);
                 mount.suspend();
+                refreshStagedGuests();
                 close();
                 return false;
             }
@@ -159,6 +160,16 @@ final class ProxmoxMode implements AutoCloseable {
                 return omitted;
             }
             default -> throw new IllegalArgumentException(step);
+        }
+    }
+
+    /** The database is closed now, and {@code pvecm add} deletes it next. A failure must not keep the unit from stopping. */
+    private void refreshStagedGuests() {
+        try {
+            ProvisioningBridge.refreshStagedGuests(home.root());
+        } catch (IOException e) {
+            Logger.getLogger(getClass().getName())
+                    .warning("the staged guests lack the changes since the join began: " + IoErrors.describe(e));
         }
     }
 

@@ -23,6 +23,11 @@ public final class RequestCodec {
 
     /** Returns the request as one line of JSON, including any secret. */
     public static String encode(Request request) {
+        return encode(request, JoinOptions.NONE);
+    }
+
+    /** Returns the request as one line of JSON, with the options if it is a join. */
+    public static String encode(Request request, JoinOptions options) {
         var json = Json.createObjectBuilder();
         switch (request) {
             case CreateRequest create ->
@@ -37,7 +42,9 @@ public final class RequestCodec {
                         .add("node", encodeNode(join.node()))
                         .add("method", join.credentials().method().name())
                         .add("secret", join.credentials().secret())
-                        .add("force", join.force());
+                        .add("force", join.force())
+                        .add("keepGuests", options.keepGuests())
+                        .add("dryRun", options.dryRun());
                 join.fingerprint().ifPresent(fingerprint -> json.add("fingerprint", fingerprint));
             }
             case LeaveRequest leave -> {
@@ -97,6 +104,20 @@ public final class RequestCodec {
                 default -> throw malformed();
             };
         } catch (RuntimeException e) { // JSON-P reports missing and mistyped members with unchecked exceptions
+            throw malformed();
+        }
+    }
+
+    /**
+     * Returns the options of a join in the result of {@link #encode}.
+     *
+     * @throws ProvisioningException if the text is not a JSON object
+     */
+    public static JoinOptions decodeOptions(String text) throws ProvisioningException {
+        try (var reader = Json.createReader(new StringReader(text))) {
+            var json = reader.readObject();
+            return new JoinOptions(json.getBoolean("keepGuests", false), json.getBoolean("dryRun", false));
+        } catch (RuntimeException e) {
             throw malformed();
         }
     }

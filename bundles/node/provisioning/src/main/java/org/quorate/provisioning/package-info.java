@@ -1,6 +1,6 @@
 /** Typed requests to create, join and leave a cluster. A bundle passes them to a worker process with {@code RequestCodec}. */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 @NullMarked
 package org.quorate.provisioning;
 

@@ -21,6 +21,15 @@ class RequestCodecTest {
     private static final NodeSpec DEFAULTS = new NodeSpec(Optional.empty(), OptionalInt.empty(), 1, new TreeMap<>());
 
     @Test
+    void theOptionsOfAJoinSurvive() throws ProvisioningException {
+        var join = new JoinRequest("a", DEFAULTS, Optional.empty(), new Credentials(Credentials.Method.SSH, ""), false);
+        for (var options : new JoinOptions[] {new JoinOptions(true, false), new JoinOptions(false, true)}) {
+            assertThat(RequestCodec.decodeOptions(RequestCodec.encode(join, options)))
+                    .isEqualTo(options);
+        }
+    }
+
+    @Test
     void everyRequestSurvivesAsOneLine() throws ProvisioningException {
         for (var request : List.of(
                 new CreateRequest("c", FULL, 650, "active"),

@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.quorate.launcher.StartException;
 import org.quorate.provisioning.Credentials;
+import org.quorate.provisioning.JoinOptions;
 import org.quorate.provisioning.JoinRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,13 +41,23 @@ final class JoinCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Proceed even if a check fails or existing files conflict.")
     private boolean force;
 
+    @Option(
+            names = "--keep-guests",
+            description =
+                    "Bring the guests of this node into the cluster, with their firewall files, pools and storages.")
+    private boolean keepGuests;
+
+    @Option(names = "--dry-run", description = "Run the checks and show what would be done; change nothing.")
+    private boolean dryRun;
+
     @Mixin
     private final NodeSpecOptions node = new NodeSpecOptions();
 
     @Override
     public Integer call() throws StartException {
         var request = new JoinRequest(host, node.spec(NAME), Optional.ofNullable(fingerprint), credentials(), force);
-        return MembershipCommands.execute(request, common, MembershipCommands.warnings(NAME));
+        return MembershipCommands.execute(
+                request, new JoinOptions(keepGuests, dryRun), common, MembershipCommands.warnings(NAME));
     }
 
     private Credentials credentials() {

@@ -17,7 +17,7 @@ final class ProxmoxHome {
         }
     }
 
-    private static boolean isOfPackage(Path home) {
+    static boolean isOfPackage(Path home) {
         try {
             var data = Files.readSymbolicLink(home.resolve("db"));
             return data.endsWith("var/lib/pve-cluster")

@@ -7,6 +7,7 @@ import org.quorate.input.IoErrors;
 import org.quorate.input.LimitedInput;
 import org.quorate.launcher.ProvisioningBridge;
 import org.quorate.launcher.StartException;
+import org.quorate.provisioning.JoinOptions;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
 import org.quorate.provisioning.Request;
@@ -23,15 +24,17 @@ final class WorkerCommand implements Callable<Integer> {
     @Override
     public Integer call() throws StartException {
         Request request;
+        JoinOptions options;
         try {
-            request =
-                    RequestCodec.decode(new String(new LimitedInput(System.in).readAllBytes(), StandardCharsets.UTF_8));
+            var text = new String(new LimitedInput(System.in).readAllBytes(), StandardCharsets.UTF_8);
+            request = RequestCodec.decode(text);
+            options = RequestCodec.decodeOptions(text);
         } catch (IOException e) {
             throw StartException.environment("the request cannot be read: " + IoErrors.describe(e));
         } catch (ProvisioningException e) {
             throw ProvisioningBridge.translate(e);
         }
-        return MembershipCommands.execute(request, common, new TaskLog());
+        return MembershipCommands.execute(request, options, common, new TaskLog());
     }
 
     /** The node redirects both output streams to the log of the task. */

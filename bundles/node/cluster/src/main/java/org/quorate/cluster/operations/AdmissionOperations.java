@@ -3,9 +3,11 @@ package org.quorate.cluster.operations;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.osgi.service.component.annotations.Activate;
@@ -28,12 +30,19 @@ import org.quorate.node.NodeHome;
 import org.quorate.node.demand.Demands;
 import org.quorate.operations.ByJoiner;
 import org.quorate.operations.Joiner;
+import org.quorate.provisioning.guests.FileSet;
+import org.quorate.provisioning.guests.Inventory;
 import org.quorate.spi.operation.Operation;
 import org.quorate.spi.operation.OperationException;
 import org.quorate.spi.operation.OperationProvider;
+import org.quorate.spi.operation.Reply;
 import org.quorate.spi.operation.Route;
 import org.quorate.spi.rest.Allowed;
 import org.quorate.spi.rest.Field;
+import org.quorate.storage.StorageException;
+import org.quorate.storage.Volumes;
+import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
 
 /** The routes that a joining node calls on a member. */
 @Component
@@ -191,6 +200,45 @@ public final class AdmissionOperations implements OperationProvider {
             }
         }
         return new ConfigReplies.JoinCheck(name, time, problems, Optional.empty(), Optional.empty(), unmeasured);
+    }
+
+    /**
+     * What a joining node needs to check its guests.
+     *
+     * @param files an excerpt of the cluster file system by path, without users and without the content of guests' files
+     * @param volumes the disks on shared storage
+     * @param gaps what could not be read, with the reason
+     */
+    public record JoinInventory(Map<String, String> files, List<String> volumes, List<String> gaps) implements Reply {}
+
+    @Operation(
+            "Show the guest IDs, storages, pools and firewall names with which those of a joining node could collide.")
+    @Route("GET /cluster/config/nodes/{node}/inventory")
+    @ByJoiner(Step.CHECK)
+    public JoinInventory inventory(
+            @Field(value = "name of the joining node", pattern = NodeEntry.NAME, rule = NodeEntry.NAME_RULE)
+                    String node)
+            throws InterruptedException {
+        var member = services.configuration().members().local().name();
+        var tree = services.core(ClusterTree.class, "cluster file system");
+        try {
+            ClusterTree.await(tree.sync());
+        } catch (TreeException e) {
+            throw OperationException.conflict("cannot check the guests of " + node + ": " + e.getMessage());
+        }
+        var files = FileSet.of(tree.snapshot());
+        var volumes = new ArrayList<String>();
+        var gaps = new ArrayList<String>();
+        for (var storage : Inventory.sharedStorages(files, member)) {
+            try {
+                services.ofFeature(Volumes.class, "storage").list(storage).stream()
+                        .filter(volume -> Set.of("images", "rootdir").contains(volume.content()))
+                        .forEach(volume -> volumes.add(volume.id()));
+            } catch (StorageException | OperationException e) {
+                gaps.add("the volumes of the storage " + storage + ": " + e.getMessage());
+            }
+        }
+        return new JoinInventory(Inventory.excerpt(files), volumes, gaps);
     }
 
     private List<String> problems(NodeEntry entry) {

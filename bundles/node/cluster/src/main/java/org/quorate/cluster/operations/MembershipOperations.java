@@ -17,6 +17,7 @@ import org.quorate.node.demand.Demands;
 import org.quorate.node.mode.PassiveMode;
 import org.quorate.provisioning.CreateRequest;
 import org.quorate.provisioning.Credentials;
+import org.quorate.provisioning.JoinOptions;
 import org.quorate.provisioning.JoinRequest;
 import org.quorate.provisioning.LeaveRequest;
 import org.quorate.provisioning.NodeSpec;
@@ -122,7 +123,7 @@ public final class MembershipOperations implements OperationProvider {
     @Operation(
             "Start a task that joins this node to a cluster.\nThe node restarts, with the files and users of that cluster. 'pvecm add' also waits for the result.")
     @Route("POST /cluster/config/join")
-    @Command(value = "cluster join {hostname}", fixed = "password")
+    @Command(value = "cluster join {hostname}", prompted = "password")
     public String join(
             OperationContext context,
             @Field(
@@ -144,6 +145,10 @@ public final class MembershipOperations implements OperationProvider {
                     Optional<String> password,
             @Field(value = "join token", pattern = "[!-~]+", rule = "a join token") @Secret Optional<String> token,
             @Field("join even if a check fails") boolean force,
+            @Field("bring the guests of this node along, with their firewall files, pools and storages")
+                    @Name("keep-guests")
+                    boolean keepGuests,
+            @Field("run only the checks, and list the changes") @Name("dry-run") boolean dryRun,
             Membership membership)
             throws IOException {
         if (token.isPresent() && password.isPresent()) {
@@ -154,8 +159,15 @@ public final class MembershipOperations implements OperationProvider {
                 .orElseThrow(
                         () -> OperationException.invalid(context.isCommand() ? "token" : "password", "is required"));
         var request = new JoinRequest(hostname, membership.spec(), Optional.of(fingerprint), credentials, force);
-        requireStandalone();
-        return startWorker("clusterjoin", "", context, request);
+        if (!keepGuests) { // otherwise the worker decides, because the request may complete an interrupted join
+            requireStandalone();
+            refuseBelowProxmox("; to join with guests, add --keep-guests");
+        }
+        return startWorker(
+                dryRun ? "clusterjoincheck" : "clusterjoin",
+                "",
+                context,
+                RequestCodec.encode(request, new JoinOptions(keepGuests, dryRun)));
     }
 
     @Operation(
@@ -184,17 +196,21 @@ public final class MembershipOperations implements OperationProvider {
     /** Returns the ID of the task. */
     private String startWorker(String type, String subject, OperationContext context, Request request)
             throws IOException {
+        refuseBelowProxmox("");
+        return startWorker(type, subject, context, RequestCodec.encode(request));
+    }
+
+    private static void refuseBelowProxmox(String alternative) {
         if (PassiveMode.isBelowProxmox()) {
             throw OperationException.conflict(
-                    "Proxmox VE manages the membership of this host; use its web interface or its pvecm");
+                    "Proxmox VE manages the membership of this host; use its web interface or its pvecm" + alternative);
         }
+    }
+
+    private String startWorker(String type, String subject, OperationContext context, String request)
+            throws IOException {
         var task = services.ofFeature(Tasks.class, "tasks")
-                .start(
-                        type,
-                        subject,
-                        context.caller().getName(),
-                        List.of(RequestCodec.WORKER_COMMAND),
-                        RequestCodec.encode(request));
+                .start(type, subject, context.caller().getName(), List.of(RequestCodec.WORKER_COMMAND), request);
         context.warn("the task has started; for its result, run: quorate task log " + task);
         return task;
     }

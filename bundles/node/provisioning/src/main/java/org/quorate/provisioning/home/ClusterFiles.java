@@ -31,7 +31,7 @@ public record ClusterFiles(
     }
 
     /** Describes an existing file that the files of a cluster would replace, with the remedy. */
-    static Optional<String> conflict(Path home) {
+    public static Optional<String> conflict(Path home) {
         if (Files.exists(file(home))) {
             return Optional.of(file(home) + " already exists: this node belongs to a cluster; run 'pvecm leave' first");
         }

@@ -27,6 +27,7 @@ import org.quorate.support.DurableFiles;
 public record JoinTransaction(Path home) {
     private static final String NAME = "name";
     private static final String KEY = "authkey";
+    private static final String KEEP_GUESTS = "keep-guests";
     private static final String CONFIGURATION = "corosync.conf";
 
     /** The staged files. The directory gets this name only when it is complete. */
@@ -49,7 +50,7 @@ public record JoinTransaction(Path home) {
     }
 
     /** Lists the obstacles to joining: an existing cluster, or guests, because the cluster file system is replaced. */
-    public List<String> problems() throws ProvisioningException {
+    public List<String> problems(boolean keepGuests) throws ProvisioningException {
         var problems = new ArrayList<String>();
         ClusterFiles.conflict(home).ifPresent(problems::add);
         var guests = StreamSupport.stream(HomeDatabase.of(home).inodes().spliterator(), false)
@@ -57,21 +58,29 @@ public record JoinTransaction(Path home) {
                 .filter(Objects::nonNull)
                 .map(guest -> Integer.toString(guest.id()))
                 .collect(Collectors.joining(", "));
-        if (!guests.isEmpty()) {
-            problems.add(
-                    "this node has guests (" + guests
-                            + "), whose IDs may be in use in the cluster; back them up with vzdump, destroy them, and restore them after the join");
+        if (!guests.isEmpty() && !keepGuests) {
+            problems.add("this node has guests (" + guests
+                    + "), which the join would remove from its configuration; bring them along with --keep-guests."
+                    + " A forced join without that flag leaves their configurations only in db/config.db.TIME.bak");
         }
         return problems;
     }
 
     /** Stages the configuration and key atomically, for the node with that name. */
     public void stage(String node, String configuration, String key) throws IOException {
+        stage(node, configuration, key, false);
+    }
+
+    /** Also records whether the node keeps its guests. They are staged when the node has stopped, so that no change to them is lost. */
+    public void stage(String node, String configuration, String key, boolean keepGuests) throws IOException {
         var etc = DurableFiles.createDirectories(home.resolve("etc"));
         var directory = Files.createTempDirectory(
                 etc, "joining", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
             DurableFiles.writeString(directory.resolve(NAME), node);
+            if (keepGuests) {
+                DurableFiles.writeString(directory.resolve(KEEP_GUESTS), "");
+            }
             var file = directory.resolve(CONFIGURATION);
             DurableFiles.writeString(file, configuration);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
@@ -123,8 +132,8 @@ public record JoinTransaction(Path home) {
     }
 
     private static void remove(Path directory) throws IOException {
-        for (var name :
-                List.of(CONFIGURATION, KEY, NAME)) { // without its configuration, a staged join counts as expired
+        for (var name : List.of(
+                CONFIGURATION, KEY, NAME, KEEP_GUESTS)) { // without its configuration, a staged join counts as expired
             DurableFiles.delete(directory.resolve(name));
         }
         DurableFiles.delete(directory);
@@ -144,8 +153,13 @@ public record JoinTransaction(Path home) {
             if (deadline.isPresent()
                     && deadline.get().getValue().isBefore(Instant.now())) { // the invitation has expired
                 backup().restore(); // first, because only the staged files trigger this recovery
+                new GuestStaging(home).staged().delete();
                 discard();
                 return;
+            }
+            // The manifest precedes the first rename, so without it the database is still the node's own.
+            if (Files.exists(staged().resolve(KEEP_GUESTS)) && backup().node().isEmpty()) {
+                new GuestStaging(home).stage(Files.readString(staged().resolve(NAME)));
             }
             backup().create(deadline.map(Map.Entry::getKey).orElse(""));
             DurableFiles.move(staged(), committed());

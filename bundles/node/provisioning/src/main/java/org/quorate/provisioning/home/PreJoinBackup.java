@@ -152,6 +152,7 @@ record PreJoinBackup(Path home, boolean installed) {
                 DurableFiles.delete(entry.current());
             }
         }
+        new GuestStaging(home).staged().delete(); // the restored database has the guests
         DurableFiles.delete(restoreManifest());
     }
 }

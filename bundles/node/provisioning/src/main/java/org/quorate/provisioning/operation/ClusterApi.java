@@ -34,7 +34,7 @@ final class ClusterApi {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_MILLIS = 500;
-    private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
 
     private final String address;
     private final Optional<String> fingerprint;
@@ -147,6 +147,16 @@ final class ClusterApi {
                     ProvisioningException.ENVIRONMENT, problems(response.status(), response.body()));
         }
         return response.data();
+    }
+
+    /** Returns the {@code data} of a GET request, of any type. */
+    JsonValue get(String path) throws ProvisioningException {
+        var response = send("GET", path, Map.of());
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new ProvisioningException(
+                    ProvisioningException.ENVIRONMENT, problems(response.status(), response.body()));
+        }
+        return response.body().getOrDefault("data", JsonValue.NULL);
     }
 
     /** Like {@link #call}, but returns empty if the server lacks the endpoint, as Proxmox VE may. */

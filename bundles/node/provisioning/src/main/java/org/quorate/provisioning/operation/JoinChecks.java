@@ -5,7 +5,6 @@ import jakarta.json.JsonString;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.input.IoErrors;
 import org.quorate.provisioning.Link;
+import org.quorate.provisioning.Outcome;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
-import org.quorate.provisioning.home.JoinTransaction;
+import org.quorate.provisioning.guests.ImportPlan;
 
 /** Collects the obstacles to joining: on this machine, in the cluster, and in the network between them. */
 final class JoinChecks {
@@ -37,6 +37,8 @@ final class JoinChecks {
     private final LinkProbe probe;
     private final SortedMap<Integer, InetAddress> addresses = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> obstacles = new ArrayList<>();
+    private final List<String> changes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private boolean linksDiffer;
 
@@ -45,16 +47,56 @@ final class JoinChecks {
         this.node = node;
     }
 
-    /** Reports the warnings, and fails if there are problems and the join is not forced. */
+    /** Records a reason not to join that {@code --force} overrides. */
+    void problem(String text) {
+        problems.add(text);
+    }
+
+    /** Records a reason not to join that {@code --force} does not override. */
+    void obstacle(String text) {
+        obstacles.add(text);
+    }
+
+    /** Records what the node brings along. */
+    void guests(ImportPlan plan) {
+        changes.addAll(plan.changes());
+        warnings.addAll(plan.warnings());
+        problems.addAll(plan.risks());
+        obstacles.addAll(plan.obstacles());
+    }
+
+    /** Reports the warnings, and fails if there are obstacles, or problems in a join that is not forced. */
     void decide(boolean force, Progress progress) throws ProvisioningException {
         (force ? Stream.concat(warnings.stream(), problems.stream()) : warnings.stream())
                 .distinct()
                 .forEach(progress::warning);
-        if (!force && !problems.isEmpty()) {
+        if (force) {
+            problems.clear();
+        }
+        if (!problems.isEmpty() || !obstacles.isEmpty()) {
             // The member refuses different links even with --force, so the flag is not suggested for them.
-            problems.add("nothing was changed" + (linksDiffer ? "" : "; with --force the join is attempted anyway"));
+            boolean forcible = !linksDiffer && obstacles.isEmpty();
+            problems.add("nothing was changed" + (forcible ? "; with --force the join is attempted anyway" : ""));
             throw new ProvisioningException(ProvisioningException.ENVIRONMENT, lines());
         }
+    }
+
+    /** Decides, and lists the changes in the outcome or before the reasons of the failure. */
+    Outcome preview(boolean force, String host, Progress progress) throws ProvisioningException {
+        var all = new ArrayList<>(List.of(
+                "add " + node + " to the cluster of " + host,
+                "replace the cluster file system of " + node + ", and keep the old one as a backup"));
+        all.addAll(changes);
+        var lines = new ArrayList<>(List.of("The join would:"));
+        all.forEach(change -> lines.add("  " + change));
+        try {
+            decide(force, progress);
+        } catch (ProvisioningException e) {
+            lines.addAll(e.lines());
+            throw new ProvisioningException(e.exitCode(), lines);
+        }
+        lines.add(node + " can join. Nothing was changed.");
+        return new Outcome(String.join("\n", lines), Map.of("node", node, "changed", false, "changes", all));
     }
 
     /** Combines a fatal error with the problems found so far. */
@@ -64,15 +106,24 @@ final class JoinChecks {
     }
 
     private List<String> lines() {
-        return problems.stream()
+        return Stream.concat(obstacles.stream(), problems.stream())
                 .distinct()
                 .map(line -> JoinOperation.COMMAND + ": " + line)
                 .toList();
     }
 
-    /** Checks this machine, and returns the address of each link. A name that does not resolve is returned unchanged. */
-    SortedMap<Integer, String> machine(Path home, SortedMap<Integer, Link> links) throws ProvisioningException {
-        problems.addAll(new JoinTransaction(home).problems());
+    /** Checks that the node's name resolves to an address of this machine, through which Proxmox VE reaches the host. */
+    void hostName() {
+        var system = LinkAddresses.system();
+        try {
+            system.requireLocal("the host name", system.resolve("the host name", node, warnings::add));
+        } catch (ProvisioningException e) {
+            problems.addAll(e.lines());
+        }
+    }
+
+    /** Checks the links, and returns the address of each. A name that does not resolve is returned unchanged. */
+    SortedMap<Integer, String> links(SortedMap<Integer, Link> links) {
         var system = LinkAddresses.system();
         var resolved = new TreeMap<Integer, String>();
         links.forEach((number, link) -> {

@@ -11,6 +11,7 @@ import org.quorate.provisioning.LeaveRequest;
 import org.quorate.provisioning.Outcome;
 import org.quorate.provisioning.Progress;
 import org.quorate.provisioning.ProvisioningException;
+import org.quorate.provisioning.home.GuestStaging;
 import org.quorate.provisioning.home.HomeDatabase;
 import org.quorate.provisioning.home.LeaveTransaction;
 
@@ -69,6 +70,11 @@ final class LeaveOperation {
             throw refusal(obstacles);
         }
         checks.warnings().forEach(progress::warning);
+        var staged = new GuestStaging(home).staged();
+        if (staged.exists()) {
+            progress.warning(staged.directory()
+                    + " has guests that were never imported; they move to the backup, and are not restored");
+        }
         if (request.dryRun()) {
             return new Outcome(
                     checks.node() + " can leave: it would "

@@ -1,6 +1,7 @@
 package org.quorate.provisioning.operation;
 
 import org.quorate.provisioning.CreateRequest;
+import org.quorate.provisioning.JoinOptions;
 import org.quorate.provisioning.JoinRequest;
 import org.quorate.provisioning.LeaveRequest;
 import org.quorate.provisioning.Outcome;
@@ -16,10 +17,21 @@ public record Provisioner(LocalNode node, LinkProbe probe, Prompts prompts) {
      * @throws ProvisioningException with the problems and the next step
      */
     public Outcome execute(Request request, Progress progress) throws ProvisioningException {
+        return execute(request, JoinOptions.NONE, progress);
+    }
+
+    /** Executes a request, with the options if it is a join. */
+    public Outcome execute(Request request, JoinOptions options, Progress progress) throws ProvisioningException {
         return switch (request) {
             case CreateRequest create -> CreateOperation.run(node, create, progress);
-            case JoinRequest join -> new JoinOperation(this, join, progress).run();
+            case JoinRequest join -> new JoinOperation(this, join, options, progress).run();
             case LeaveRequest leave -> new LeaveOperation(node, leave, progress).run();
         };
+    }
+
+    /** Joins a host on which Proxmox VE manages the membership, with its guests. */
+    public Outcome joinBelowProxmox(JoinRequest request, JoinOptions options, Progress progress)
+            throws ProvisioningException {
+        return new ProxmoxJoin(this, request, options, progress).run();
     }
 }

@@ -38,6 +38,11 @@ record StandaloneNode(LocalNode node, long pid, String name) {
         return Optional.of(new StandaloneNode(node, Long.parseLong(state.getOrDefault("pid", "0")), name));
     }
 
+    /** Returns the name of a running node, which may be a member. */
+    static String nameOf(LocalNode node) throws ProvisioningException {
+        return state(node).getOrDefault("name", "");
+    }
+
     private static Map<String, String> state(LocalNode node) throws ProvisioningException {
         return node.execute("node:state")
                 .output()

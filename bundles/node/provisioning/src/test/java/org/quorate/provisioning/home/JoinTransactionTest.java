@@ -239,14 +239,14 @@ class JoinTransactionTest {
     @Test
     void aKeyWithoutAConfigurationIsNotTakenForACluster() throws Exception {
         put("etc/authkey", "key");
-        assertThat(new JoinTransaction(home).problems())
+        assertThat(new JoinTransaction(home).problems(false))
                 .singleElement()
                 .asString()
                 .contains("authkey already exists", "move the key away")
                 .doesNotContain("pvecm leave");
         assertThatThrownBy(() -> ClusterFiles.check("pvecm create", home)).hasMessageContaining("move the key away");
         put("etc/corosync.conf", "old");
-        assertThat(new JoinTransaction(home).problems())
+        assertThat(new JoinTransaction(home).problems(false))
                 .singleElement()
                 .asString()
                 .contains("run 'pvecm leave'");
