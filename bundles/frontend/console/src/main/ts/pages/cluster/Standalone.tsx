@@ -98,7 +98,7 @@ export function Standalone({ node }: { node: string }): VNode {
           </Buttons>
         </Section>
         <Section title="Join an existing cluster">
-          <p>This node takes over the cluster's users and files. It must have no guests.</p>
+          <p>This node takes over the cluster's users and files. If it has guests, run pvecm add --keep-guests instead.</p>
           <Buttons>
             <Action<string>
               label="Join cluster"
