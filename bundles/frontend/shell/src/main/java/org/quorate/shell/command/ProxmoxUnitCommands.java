@@ -1,9 +1,11 @@
 package org.quorate.shell.command;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.annotations.GogoCommand;
@@ -27,6 +29,8 @@ import org.quorate.spi.command.CommandFailedException;
 public final class ProxmoxUnitCommands {
     private static final System.Logger LOG = System.getLogger(ProxmoxUnitCommands.class.getName());
     private static final String MOUNT = "org.quorate.clusterfs.fuse";
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MOUNT_POLL = Duration.ofMillis(50);
 
     /** The bundles that have files open in the database's directory, in the order in which they stop. */
     private static final List<String> DATABASE =
@@ -137,10 +141,17 @@ public final class ProxmoxUnitCommands {
         checkFiles();
     }
 
+    /** After a restart, as in a join, the mount waits until the node has caught up, which can end after all bundles have started. */
     private void checkFiles() throws CommandFailedException {
         var mount = context.getProperty("quorate.mount");
-        if (mount != null && !NodeLifecycle.current().isMounted()) {
-            throw new CommandFailedException(mount + " is not mounted; see 'journalctl -u quorate'");
+        var lifecycle = NodeLifecycle.current();
+        var timeout = lifecycle.endpoints().quorumTimeout().plus(MOUNT_TIMEOUT);
+        long start = System.nanoTime();
+        while (mount != null && !lifecycle.isMounted()) {
+            if (isRestarting() || System.nanoTime() - start > timeout.toNanos()) {
+                throw new CommandFailedException(mount + " is not mounted; see 'journalctl -u quorate'");
+            }
+            LockSupport.parkNanos(MOUNT_POLL.toNanos());
         }
     }
 
