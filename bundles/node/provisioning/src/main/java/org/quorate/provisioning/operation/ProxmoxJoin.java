@@ -124,7 +124,8 @@ final class ProxmoxJoin {
     /** The mark goes first, because the node imports staged files into any file system without it. */
     private void stage(String name) throws ProvisioningException {
         var mark = Belongings.originMark(name);
-        var reply = provisioner.node().execute("echo joining | tree:put " + mark);
+        var put = "tree:put " + mark;
+        var reply = provisioner.node().execute("echo joining | " + put);
         if (reply.exitCode() != 0) {
             throw ProvisioningException.environment(
                     COMMAND + ": cannot write " + mark + ": " + reply.errors().strip() + "; nothing was changed");
