@@ -1,19 +1,10 @@
 package org.quorate.integration.site;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.integration.packages.Renumbering.COMMAND;
 import static org.quorate.integration.packages.Renumbering.STEPS;
 
-import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.quorate.integration.packages.Renumbering;
 
 /** Kills the node that moves all nodes to other subnets. */
 @Tag("system")

@@ -128,7 +128,8 @@ record RenameCommand(ClusterTree tree, Coordinator coordinator, Supplier<Cluster
                 + obstacles.stream().map(line -> "\n  " + line).collect(Collectors.joining()));
     }
 
-    private void record(NodeRename names, Consumer<String> progress) throws CommandFailedException, TreeException, InterruptedException {
+    private void record(NodeRename names, Consumer<String> progress)
+            throws CommandFailedException, TreeException, InterruptedException {
         var obstacles = plan(names).problems();
         if (!obstacles.isEmpty()) {
             throw refusal(names, obstacles);

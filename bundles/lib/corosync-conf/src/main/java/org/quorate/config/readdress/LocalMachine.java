@@ -1,8 +1,5 @@
 package org.quorate.config.readdress;
 
-import org.quorate.config.FormerNames;
-import org.quorate.support.HostName;
-import java.util.Comparator;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -11,17 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.FormerNames;
 import org.quorate.config.LocalAddresses;
 import org.quorate.config.NameResolver;
 import org.quorate.config.readdress.AddressEdit.Move;
 import org.quorate.input.IoErrors;
 import org.quorate.support.DurableFiles;
+import org.quorate.support.HostName;
 import org.quorate.support.HostsFile;
 
 /**

@@ -1,7 +1,5 @@
 package org.quorate.config.readdress;
 
-import org.quorate.config.FormerNames;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.config.readdress.Samples.edit;
 import static org.quorate.config.readdress.Samples.list;
@@ -12,11 +10,13 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.config.ClusterConfig;
+import org.quorate.config.FormerNames;
 import org.quorate.config.LocalAddresses;
 
 class LocalMachineTest {
@@ -71,7 +71,8 @@ class LocalMachineTest {
 
     @Test
     void aNodeThatAlsoMissedARenameFindsTheLine() throws IOException {
-        var renamed = Samples.config(FormerNames.rename(next.document(), "n2", "second", Map.of()).text());
+        var renamed = Samples.config(
+                FormerNames.rename(next.document(), "n2", "second", Map.of()).text());
         machine().follow(renamed, "n1", List.of());
         assertThat(etc.resolve("hosts")).hasContent(MOVED.replace("n2", "second"));
     }

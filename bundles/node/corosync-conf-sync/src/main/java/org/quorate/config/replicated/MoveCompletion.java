@@ -100,7 +100,8 @@ public final class MoveCompletion {
                 .filter(shared -> !present.isNewerThan(shared)
                         && !shared.document().text().equals(present.document().text()))
                 .isPresent()) {
-            throw SharedFile.refused("has a change that this node's file lacks", Splits.remedy(present.configVersion()));
+            throw SharedFile.refused(
+                    "has a change that this node's file lacks", Splits.remedy(present.configVersion()));
         }
         return true;
     }

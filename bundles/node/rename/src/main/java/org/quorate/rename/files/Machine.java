@@ -1,6 +1,5 @@
 package org.quorate.rename.files;
 
-import org.quorate.node.NodeHome;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
@@ -13,12 +12,14 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.quorate.config.NameResolver;
+import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.spi.rename.NodeReferences;
 import org.quorate.spi.rename.NodeRename;
 import org.quorate.spi.rename.RenameChanges;
 import org.quorate.support.HostName;
 import org.quorate.support.LocalFiles;
+import org.quorate.support.StagedGuests;
 
 /** The references on each machine: its table of addresses, and the programs that depend on its host name. The launcher changes that name. */
 @Component
@@ -28,12 +29,14 @@ public final class Machine implements NodeReferences {
 
     private final String self;
     private final boolean managed;
+    private final StagedGuests staged;
 
     /** Called by the component runtime. */
     @Activate
     public Machine(@Reference NodeIdentity self, @Reference NodeHome home) {
         this.managed = HostName.isManagedBy(home.root());
         this.self = self.name();
+        this.staged = new StagedGuests(home.state());
     }
 
     @Override
@@ -41,6 +44,9 @@ public final class Machine implements NodeReferences {
         boolean renamed = self.equals(rename.oldName());
         if (renamed) {
             changes.note("restart Quorate");
+        }
+        if (renamed && staged.exists()) {
+            changes.obstacle("guests of its join wait in " + staged.directory() + "; see 'quorate doctor'");
         }
         if (!managed) {
             return;
