@@ -11,6 +11,10 @@
   <artifactId>org.quorate.rename</artifactId>
   <name>Quorate :: renaming of nodes</name>
 
+  <properties>
+    <baseline.phase>none</baseline.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.quorate</groupId>
