@@ -66,13 +66,14 @@ public final class Renumbering {
     /** Gives every machine its addresses in both sets of subnets. */
     public void addAddresses() {
         for (int node : NODES) {
-            run.apply(node, ip("replace", addresses(node, Set.of())) + ip("replace", addresses(node, Set.of(node))));
+            var _ = run.apply(
+                    node, ip("replace", addresses(node, Set.of())) + ip("replace", addresses(node, Set.of(node))));
         }
     }
 
     /** Leaves a machine only its addresses in the other subnets. */
     public void removeUsualAddresses(int node) {
-        run.apply(node, ip("delete", addresses(node, Set.of())));
+        var _ = run.apply(node, ip("delete", addresses(node, Set.of())));
     }
 
     private String ip(String verb, List<String> addresses) {
@@ -87,13 +88,13 @@ public final class Renumbering {
                         + " link0=%s link1=%s management=%s\n"
                                 .formatted(addresses(node, target).toArray()))
                 .collect(Collectors.joining());
-        run.apply(1, "printf '%s' '" + text + "' >/share/addresses");
+        var _ = run.apply(1, "printf '%s' '" + text + "' >/share/addresses");
     }
 
     /** Runs the command on n1, and waits for the result. */
     public void move(Set<Integer> target) {
         writeFile(target);
-        run.apply(1, COMMAND);
+        var _ = run.apply(1, COMMAND);
         awaitState(target);
     }
 
