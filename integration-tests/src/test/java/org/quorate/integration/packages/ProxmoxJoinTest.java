@@ -98,6 +98,7 @@ class ProxmoxJoinTest {
         assertThat(machines.type(1, "cd /etc/pve; cat storage.cfg user.cfg firewall/200.fw nodes/n4/*/20?.conf"))
                 .contains("nodes n4", "pool:web::200:", "[RULES]", "vm-200-disk-0", "hostname: container")
                 .doesNotContain("joe");
+        machines.await(4, "ps -o stat= -C pve-firewall", "^[^T]");
         hosts.awaitWorkload();
     }
 
@@ -121,6 +122,7 @@ class ProxmoxJoinTest {
                 grep 'TASK OK' "/var/lib/quorate/log/tasks/$task"
                 """.formatted(arguments));
         assertJoined();
+        assertThat(machines.type(4, "journalctl -b -u pve-firewall")).contains("SIGSTOP");
     }
 
     @Test
@@ -172,6 +174,7 @@ class ProxmoxJoinTest {
         joinUntil("start");
         powerCycle();
         assertJoined();
+        machines.await(4, "journalctl -b", "Started .*/startall");
         machines.type(4, STOP_HA);
     }
 

@@ -13,8 +13,8 @@ import org.quorate.integration.packages.Renumbering;
 abstract class OnMovingSite extends OnSite {
     static final Set<Integer> ALL = Set.of(1, 2, 3);
 
-    /** Leaves a killed node time to start on a busy machine. */
-    private static final Duration FENCE_DELAY = Duration.ofMinutes(2);
+    /** Shorter than any restart. */
+    static final Duration FENCE_DELAY = Duration.ofSeconds(2);
 
     static Renumbering addresses;
     static Guest guest;

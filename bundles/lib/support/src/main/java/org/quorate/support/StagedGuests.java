@@ -30,6 +30,11 @@ public record StagedGuests(Path state) {
         return state.resolve("guest-import");
     }
 
+    /** Returns the protection of the guests, which is under way only in a join below Proxmox VE. */
+    public ProxmoxGuests belowProxmox() {
+        return new ProxmoxGuests(state.resolve("guest-import-boot"));
+    }
+
     /** Holds a directory while it is created or deleted. */
     private Path scratch() {
         return state.resolve("guest-import.tmp");

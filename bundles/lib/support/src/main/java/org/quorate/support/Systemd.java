@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds this process's place in systemd, and runs systemd's programs. Thread safe. */
 public final class Systemd {
@@ -30,6 +32,21 @@ public final class Systemd {
 
     static Optional<String> service(String cgroups) {
         return SERVICE.matcher(cgroups).results().map(match -> match.group(1)).findFirst();
+    }
+
+    /** Returns whether a unit is active, or is starting or stopping. */
+    public static boolean isRunning(String unit) throws IOException, InterruptedException {
+        return !Set.of("inactive", "failed").contains(property(unit, "ActiveState"));
+    }
+
+    /** Returns a property of a unit. */
+    public static String property(String unit, String name) throws IOException, InterruptedException {
+        return systemctl("show", "--value", "--property", name, unit);
+    }
+
+    /** {@linkplain #run Runs} {@code systemctl}. */
+    public static String systemctl(String... arguments) throws IOException, InterruptedException {
+        return run(Stream.concat(Stream.of("systemctl"), Stream.of(arguments)).toList());
     }
 
     /**

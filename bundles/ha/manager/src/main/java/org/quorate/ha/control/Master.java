@@ -93,6 +93,7 @@ final class Master {
         long now = host.nanos();
         var nodes = nodes(partition);
         absences.look(nodes, now);
+        absences.observeAddresses(host.addresses(), now);
         nodes.forEach((name, node) -> {
             if (node.isOnline()) {
                 fences.forget(name);

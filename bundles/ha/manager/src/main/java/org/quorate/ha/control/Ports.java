@@ -61,6 +61,11 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
             return Duration.ZERO;
         }
 
+        /** Returns the link addresses of the configured nodes, by node ID, in any form that changes with them. */
+        default Map<Integer, String> addresses() {
+            return Map.of();
+        }
+
         /** Notifies the other nodes that this node's HA logic makes progress. Called often; does not block or use the disk. */
         default void sendHeartbeat() {}
 

@@ -1,9 +1,12 @@
 package org.quorate.ha.manager;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.quorate.ha.manager.NodeView.Presence;
 
@@ -13,9 +16,14 @@ import org.quorate.ha.manager.NodeView.Presence;
  * <p>Each node counts, so that a new master need not begin anew. Not thread safe.
  */
 public final class Absences {
+    /** A node that fails this close to a change of addresses may not have stored the change. */
+    private static final long MOVE_NANOS = Duration.ofSeconds(60).toNanos();
+
     private final Patience patience;
     private final Map<String, Long> since = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
+    private Map<Integer, String> addresses = Map.of();
+    private OptionalLong movedAt = OptionalLong.empty();
 
     /**
      * How long a node may be out of reach before it is fenced.
@@ -45,6 +53,15 @@ public final class Absences {
         seen.retainAll(nodes.keySet());
     }
 
+    /** Records when the link addresses of a node, given by node ID, have changed. */
+    public void observeAddresses(Map<Integer, String> current, long nowNanos) {
+        if (current.entrySet().stream()
+                .anyMatch(node -> !node.getValue().equals(addresses.getOrDefault(node.getKey(), node.getValue())))) {
+            movedAt = OptionalLong.of(nowNanos);
+        }
+        addresses = current;
+    }
+
     /** Returns since when each node that has been seen is absent; for a node that is present, the given time. */
     public Map<String, Long> ofSeenNodes(long nowNanos) {
         var absences = new HashMap<String, Long>();
@@ -71,9 +88,18 @@ public final class Absences {
     /** Whether a node has been away for too long. */
     public boolean isOver(String node, Presence presence, long nowNanos) {
         var began = since.get(node);
-        var bound = presence == Presence.RESTARTING
-                ? patience.restart()
-                : seen.contains(node) ? patience.usual() : patience.start();
-        return began != null && nowNanos - began >= bound.toNanos();
+        return began != null && nowNanos - began >= delay(node, presence, began).toNanos();
+    }
+
+    private Duration delay(String node, Presence presence, long began) {
+        if (presence == Presence.RESTARTING) {
+            return patience.restart();
+        }
+        if (!seen.contains(node)) {
+            return patience.start();
+        }
+        // A node with outdated addresses must fetch corosync.conf and start twice. A later fence only delays recovery.
+        boolean moved = movedAt.isPresent() && Math.abs(began - movedAt.getAsLong()) < MOVE_NANOS;
+        return moved ? Collections.max(List.of(patience.usual(), patience.start())) : patience.usual();
     }
 }

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -95,6 +96,13 @@ record NodeHost(
                 .map(cluster -> Duration.ofMillis(cluster.totem().tokenMillis()).minus(HEARTBEAT_DETECTION))
                 .filter(Duration::isPositive)
                 .orElse(Duration.ZERO);
+    }
+
+    @Override
+    public Map<Integer, String> addresses() {
+        return known.members().nodes().stream()
+                .collect(Collectors.toMap(
+                        node -> node.nodeId(), node -> node.addresses().toString()));
     }
 
     @Override

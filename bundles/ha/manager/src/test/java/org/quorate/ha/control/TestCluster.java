@@ -57,6 +57,9 @@ final class TestCluster {
     /** The calls of the fence devices, such as {@code reboot n2}. */
     final List<String> fenceCalls = new ArrayList<>();
 
+    /** The link addresses, by node ID. */
+    final Map<Integer, String> addresses = new HashMap<>(Map.of(3, "usual"));
+
     private final List<Node> nodes = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
     private final Fencing fencing;
@@ -229,6 +232,11 @@ final class TestCluster {
         @Override
         public Duration lostFor(int nodeId) {
             return Duration.ofSeconds(node(nodeId).member ? 0 : seconds - node(nodeId).leftSeconds);
+        }
+
+        @Override
+        public Map<Integer, String> addresses() {
+            return Map.copyOf(addresses);
         }
 
         @Override

@@ -15,6 +15,7 @@ import org.quorate.config.CorosyncConf;
 import org.quorate.config.NodelistEdit;
 import org.quorate.health.Finding;
 import org.quorate.health.Severity;
+import org.quorate.input.IoErrors;
 import org.quorate.node.NodeHome;
 import org.quorate.node.NodeIdentity;
 import org.quorate.provisioning.guests.Belongings;
@@ -47,19 +48,41 @@ public final class StagedGuestImport implements HealthCheck {
         this.identity = identity;
         this.tree = tree;
         staged = new StagedGuests(home.state());
-        thread = staged.exists()
+        thread = staged.exists() || staged.belowProxmox().isUnderWay()
                 ? Thread.ofPlatform().daemon().name("quorate-guest-import").start(Supervised.restarting(this::run))
                 : null;
     }
 
     private void run() {
         try {
+            var proxmox = staged.belowProxmox();
+            onProxmox(proxmox::suspendFirewall);
+            while (staged.exists() && !attempt()) {
+                Thread.sleep(POLL);
+            }
+            onProxmox(proxmox::resumeFirewall);
+            // The import stays pending on the original file system, in which this boot has found its guests.
+            onProxmox(staged.isPending() ? proxmox::begin : proxmox::end);
             while (staged.exists()) {
                 Thread.sleep(attempt() ? RETRY : POLL);
             }
             findings = List.of();
         } catch (InterruptedException _) {
             // the bundle is stopping
+        }
+    }
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private void onProxmox(Step step) throws InterruptedException {
+        try {
+            if (staged.belowProxmox().isUnderWay()) {
+                step.run();
+            }
+        } catch (IOException e) {
+            LOG.log(Level.ERROR, "{0}; restart pve-firewall, and check that the guests run", IoErrors.describe(e));
         }
     }
 

@@ -131,6 +131,7 @@ final class ProxmoxJoin {
                     COMMAND + ": cannot write " + mark + ": " + reply.errors().strip() + "; nothing was changed");
         }
         try {
+            guests.staging().staged().belowProxmox().begin();
             guests.staging().stage(name);
         } catch (IOException e) {
             throw guests.failure(e);

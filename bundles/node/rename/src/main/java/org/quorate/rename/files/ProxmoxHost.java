@@ -1,7 +1,8 @@
 package org.quorate.rename.files;
 
-import static org.quorate.rename.files.SuspendedUnits.isRunning;
-import static org.quorate.rename.files.SuspendedUnits.systemctl;
+import static org.quorate.support.ProxmoxGuests.FIREWALL;
+import static org.quorate.support.Systemd.isRunning;
+import static org.quorate.support.Systemd.systemctl;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.quorate.spi.rename.RenameChanges;
 import org.quorate.support.DurableFiles;
 import org.quorate.support.LocalFiles;
 import org.quorate.support.Programs;
-import org.quorate.support.Systemd;
+import org.quorate.support.ProxmoxGuests;
 import org.quorate.tree.AbsentNode;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.TreeException;
@@ -31,18 +32,16 @@ import org.quorate.tree.TreeException;
 @Component
 public final class ProxmoxHost implements NodeReferences {
     private static final String MANAGER_STATUS = "ha/manager_status";
-    private static final String FIREWALL = "pve-firewall";
     private static final Pattern AGENT_LOCK = Pattern.compile("ha_agent_(.+)_lock");
     private static final Path GRAPHS = Path.of("/var/lib/rrdcached/db");
     private static final Path REPLICATION_STATE = Path.of("/var/lib/pve-manager/pve-replication-state.json");
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final ClusterTree tree;
     private final String self;
     private final SuspendedUnits units;
 
-    /** Exists on the renamed host during the rename, and has the boot ID at its beginning. */
-    private final Path renamedHost;
+    /** Is under way only on the renamed host. */
+    private final ProxmoxGuests guests;
 
     /** Called by the component runtime. */
     @Activate
@@ -50,7 +49,7 @@ public final class ProxmoxHost implements NodeReferences {
         this.tree = tree;
         this.self = self.name();
         this.units = new SuspendedUnits(home.state().resolve("rename-units"));
-        this.renamedHost = home.state().resolve("rename-boot");
+        this.guests = new ProxmoxGuests(home.state().resolve("rename-boot"));
     }
 
     @Override
@@ -120,17 +119,16 @@ public final class ProxmoxHost implements NodeReferences {
             return Optional.empty();
         }
         boolean renamed = self.equals(rename.oldName()) || self.equals(rename.newName());
-        if (renamed && Files.notExists(renamedHost)) {
-            DurableFiles.writeString(renamedHost, Files.readString(BOOT_ID));
+        if (renamed && !guests.isUnderWay()) {
+            guests.begin();
         }
         boolean stopped = units.stop("pvescheduler") & units.stop("pve-ha-lrm");
         // An agent stops only after the manager has frozen its services, and then releases its lock and its watchdog.
         if (!stopped || !agents().isEmpty() || !units.stop("pve-ha-crm") || renamed && !units.stop("pvestatd")) {
             return Optional.of("HA and the scheduler are stopping");
         }
-        if (renamed && isRunning(FIREWALL)) {
-            // The daemon would drop the rules of the guests whose files move, and a stop would drop all rules.
-            systemctl("kill", "--kill-whom=main", "--signal=STOP", FIREWALL);
+        if (renamed) {
+            guests.suspendFirewall();
         }
         return Optional.empty();
     }
@@ -138,7 +136,7 @@ public final class ProxmoxHost implements NodeReferences {
     @Override
     public void resume() throws IOException, InterruptedException {
         try {
-            if (Files.exists(renamedHost)) {
+            if (guests.isUnderWay()) {
                 resumeRenamedHost();
             }
         } finally {
@@ -151,7 +149,7 @@ public final class ProxmoxHost implements NodeReferences {
             try {
                 systemctl("reload", FIREWALL); // before it continues, so that it does not use the old name again
             } finally {
-                systemctl("kill", "--kill-whom=main", "--signal=CONT", FIREWALL);
+                guests.resumeFirewall();
             }
         }
         var certificates =
@@ -165,16 +163,6 @@ public final class ProxmoxHost implements NodeReferences {
                 systemctl("reload-or-restart", "--no-block", unit);
             }
         }
-        if (!Files.readString(renamedHost).equals(Files.readString(BOOT_ID))) {
-            // The host has booted during the rename, and may have found no guests to start.
-            var _ = Systemd.run(List.of(
-                    "systemd-run",
-                    "--no-block",
-                    "--property=KillMode=process",
-                    "pvesh",
-                    "create",
-                    "/nodes/localhost/startall"));
-        }
-        DurableFiles.delete(renamedHost);
+        guests.end();
     }
 }

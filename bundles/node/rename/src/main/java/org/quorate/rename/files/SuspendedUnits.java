@@ -1,13 +1,15 @@
 package org.quorate.rename.files;
 
+import static org.quorate.support.Systemd.isRunning;
+import static org.quorate.support.Systemd.property;
+import static org.quorate.support.Systemd.systemctl;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.quorate.support.DurableFiles;
-import org.quorate.support.Systemd;
 
 /**
  * Keeps units stopped across a reboot, by masking them. A file lists them first, as lines of {@code UNIT start} or {@code UNIT keep}, so that
@@ -24,8 +26,7 @@ record SuspendedUnits(Path file) {
             lines.add(unit + (awaited ? " start" : " keep"));
             DurableFiles.writeLines(file, lines);
         }
-        // A masked unit has no command with which to stop in order, so the mask takes effect only at the next boot or
-        // reload.
+        // A masked unit has no stop command, so the mask must take effect only at the next boot or reload.
         if (loaded && !property(unit, "UnitFileState").equals("masked")) {
             systemctl("mask", "--no-reload", unit);
         }
@@ -50,19 +51,5 @@ record SuspendedUnits(Path file) {
 
     private List<String> read() throws IOException {
         return new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
-    }
-
-    static boolean isRunning(String unit) throws IOException, InterruptedException {
-        return !Set.of("inactive", "failed").contains(property(unit, "ActiveState"));
-    }
-
-    private static String property(String unit, String name) throws IOException, InterruptedException {
-        return systemctl("show", "--value", "--property", name, unit).strip();
-    }
-
-    static String systemctl(String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of("systemctl"));
-        command.addAll(List.of(arguments));
-        return Systemd.run(command);
     }
 }
