@@ -93,7 +93,7 @@ final class Master {
         long now = host.nanos();
         var nodes = nodes(partition);
         absences.look(nodes, now);
-        absences.observeAddresses(host.addresses(), now);
+        host.addressesChanged().ifPresent(absences::addressesChanged);
         nodes.forEach((name, node) -> {
             if (node.isOnline()) {
                 fences.forget(name);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.events.Occurrence;
@@ -61,9 +62,9 @@ public record Ports(Host host, HaStore store, Agents agents, Devices devices, Op
             return Duration.ZERO;
         }
 
-        /** Returns the link addresses of the configured nodes, by node ID, in any form that changes with them. */
-        default Map<Integer, String> addresses() {
-            return Map.of();
+        /** Returns when the link addresses of a configured node have last changed, in the time of {@link #nanos}. */
+        default OptionalLong addressesChanged() {
+            return OptionalLong.empty();
         }
 
         /** Notifies the other nodes that this node's HA logic makes progress. Called often; does not block or use the disk. */

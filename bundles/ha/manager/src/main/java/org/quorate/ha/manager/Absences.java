@@ -22,7 +22,6 @@ public final class Absences {
     private final Patience patience;
     private final Map<String, Long> since = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
-    private Map<Integer, String> addresses = Map.of();
     private OptionalLong movedAt = OptionalLong.empty();
 
     /**
@@ -53,13 +52,9 @@ public final class Absences {
         seen.retainAll(nodes.keySet());
     }
 
-    /** Records when the link addresses of a node, given by node ID, have changed. */
-    public void observeAddresses(Map<Integer, String> current, long nowNanos) {
-        if (current.entrySet().stream()
-                .anyMatch(node -> !node.getValue().equals(addresses.getOrDefault(node.getKey(), node.getValue())))) {
-            movedAt = OptionalLong.of(nowNanos);
-        }
-        addresses = current;
+    /** Records when the link addresses of a node have last changed. */
+    public void addressesChanged(long nanos) {
+        movedAt = OptionalLong.of(nanos);
     }
 
     /** Returns since when each node that has been seen is absent; for a node that is present, the given time. */

@@ -4,8 +4,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,6 +35,7 @@ record NodeHost(
         Quorum quorum,
         ClusterStatus status,
         Rings rings,
+        AddressChanges addresses,
         HeartbeatValue heartbeats,
         Supplier<Optional<RingControl>> ringControl,
         ClusterTree tree,
@@ -99,10 +100,8 @@ record NodeHost(
     }
 
     @Override
-    public Map<Integer, String> addresses() {
-        return known.members().nodes().stream()
-                .collect(Collectors.toMap(
-                        node -> node.nodeId(), node -> node.addresses().toString()));
+    public OptionalLong addressesChanged() {
+        return addresses.lastNanos();
     }
 
     @Override

@@ -207,6 +207,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
             @Reference Quorum quorum,
             @Reference ClusterStatus members,
             @Reference Rings rings,
+            @Reference AddressChanges addresses,
             @Reference FatalErrors errors,
             @Reference NodeLifecycle lifecycle)
             throws IOException {
@@ -241,6 +242,7 @@ public final class ResourceManager implements HighAvailability, MetricSource {
                 quorum,
                 members,
                 rings,
+                addresses,
                 new HeartbeatValue(members),
                 () -> Optional.ofNullable(ringControl.get()),
                 tree,

@@ -2,6 +2,7 @@ package org.quorate.ha.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,7 +14,7 @@ class ChangedAddressesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aNodeThatFailsDuringAMoveHasTheStartupDelay(int id) {
-        cluster.addresses.put(3, "other");
+        cluster.addressesChanged = OptionalLong.of(cluster.node(3).nanos());
         cluster.run(2);
         cluster.node(id).leave();
         cluster.run(170);
@@ -24,19 +25,8 @@ class ChangedAddressesTest {
 
     @Test
     void aLaterFailureHasTheUsualDelay() {
-        cluster.addresses.put(3, "other");
+        cluster.addressesChanged = OptionalLong.of(cluster.node(3).nanos());
         cluster.run(70);
-        assertFencedAfterTheUsualDelay();
-    }
-
-    @Test
-    void aNewNodeIsNoMove() {
-        cluster.addresses.put(4, "new");
-        cluster.run(2);
-        assertFencedAfterTheUsualDelay();
-    }
-
-    private void assertFencedAfterTheUsualDelay() {
         cluster.node(2).leave();
         cluster.run(25);
         assertThat(cluster.fenceCalls).containsExactly("reboot n2");

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -57,8 +58,7 @@ final class TestCluster {
     /** The calls of the fence devices, such as {@code reboot n2}. */
     final List<String> fenceCalls = new ArrayList<>();
 
-    /** The link addresses, by node ID. */
-    final Map<Integer, String> addresses = new HashMap<>(Map.of(3, "usual"));
+    OptionalLong addressesChanged = OptionalLong.empty();
 
     private final List<Node> nodes = new ArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
@@ -235,8 +235,8 @@ final class TestCluster {
         }
 
         @Override
-        public Map<Integer, String> addresses() {
-            return Map.copyOf(addresses);
+        public OptionalLong addressesChanged() {
+            return addressesChanged;
         }
 
         @Override
