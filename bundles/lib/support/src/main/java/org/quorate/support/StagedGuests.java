@@ -64,6 +64,15 @@ public record StagedGuests(Path state) {
         }
     }
 
+    /** Returns about how many files are staged; 0 if their deletion interrupts the count. */
+    public int count() throws IOException {
+        try {
+            return entries(directory()).size();
+        } catch (NoSuchFileException _) {
+            return 0;
+        }
+    }
+
     /** Returns all files by path. */
     public SortedMap<String, byte[]> read() throws IOException {
         var files = new TreeMap<String, byte[]>();

@@ -25,6 +25,7 @@ import org.quorate.spi.health.HealthCheck;
 import org.quorate.support.StagedGuests;
 import org.quorate.threads.Supervised;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeError;
 import org.quorate.tree.TreeException;
 
 /** Imports the guests with which this node has joined its cluster, and reports those that are left. Without any, it starts no thread. */
@@ -102,10 +103,10 @@ public final class StagedGuestImport implements HealthCheck {
             if (!isAdmitted()) {
                 return awaitMembership();
             }
-            int count = new GuestImport(tree, staged, identity.name()).run();
-            if (count > 0) {
-                LOG.log(Level.INFO, "imported {0} guests that this node had before it joined", count);
+            if (staged.isPending()) {
+                report("the import is running", "wait for it");
             }
+            importFiles();
             var found = staged.obstacles().stream()
                     .map(obstacle -> obstacle.split("; (?=[^;]*$)", 2))
                     .map(parts -> Finding.ofNode(Severity.CRITICAL, parts[0], parts[parts.length - 1]))
@@ -115,9 +116,27 @@ public final class StagedGuestImport implements HealthCheck {
             }
             findings = found;
             return true;
-        } catch (TreeException | FormatException | IOException | ConfigurationException e) {
+        } catch (TreeException | IOException | ConfigurationException e) {
             report(String.valueOf(e.getMessage()), "remove the cause; the import then continues");
             return false;
+        }
+    }
+
+    /** A failure that a repetition does not cure becomes an obstacle, so that neither the command nor the cold start waits for it. */
+    private void importFiles() throws TreeException, IOException, InterruptedException {
+        try {
+            int count = new GuestImport(tree, staged, identity.name()).run();
+            if (count > 0) {
+                LOG.log(Level.INFO, "imported {0} guests that this node had before it joined", count);
+            }
+        } catch (TreeException | FormatException e) {
+            if (e instanceof TreeException failure
+                    && failure.error() != TreeError.EFBIG
+                    && failure.error() != TreeError.ENOSPC) {
+                throw failure;
+            }
+            staged.setObstacles(
+                    List.of(e.getMessage() + "; correct that, and the import of " + staged.directory() + " continues"));
         }
     }
 

@@ -70,6 +70,23 @@ record Guest(long id, GuestType type, String node, String path, String text) {
         return volumes;
     }
 
+    /** Returns whether both configurations are of one guest. A new guest with the same ID gets another UUID and other volumes. */
+    boolean isVersionOf(Guest other) {
+        return equals(other)
+                || (uuid().isPresent() && uuid().equals(other.uuid()))
+                || (path.equals(other.path)
+                        && volumes().stream()
+                                .filter(volume -> volume.owner().equals(Optional.of(id)))
+                                .anyMatch(other.volumes()::contains));
+    }
+
+    private Optional<String> uuid() {
+        return config().current().text("smbios1").stream()
+                .flatMap(value -> Stream.of(value.split(",", -1)))
+                .filter(part -> part.startsWith("uuid="))
+                .findFirst();
+    }
+
     /** Returns the content type that a storage must have for a volume of this guest. */
     String contentOf(VolumeId volume) {
         var directory = volume.name().split("/", 2)[0];

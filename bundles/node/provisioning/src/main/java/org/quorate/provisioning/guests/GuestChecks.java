@@ -20,6 +20,7 @@ record GuestChecks(String node, FileSet own, Inventory cluster) {
     void addTo(ImportPlan plan) {
         var references = references();
         var managed = haGuests(own);
+        var theirs = cluster.files().guests();
         for (var guest : own.guests().values()) {
             if (!guest.node().equals(node)) {
                 plan.obstacles()
@@ -39,7 +40,15 @@ record GuestChecks(String node, FileSet own, Inventory cluster) {
                         .add(guest + " is an HA resource of this node; run 'ha-manager remove "
                                 + guest.type().haId(guest.id()) + "', and add it again after the join");
             }
-            var other = cluster.files().guests().get(guest.id());
+            for (var volume : guest.volumes()) {
+                volume.owner()
+                        .filter(id -> !own.guests().containsKey(id))
+                        .map(theirs::get)
+                        .ifPresent(owner -> plan.obstacles()
+                                .add(guest + " uses the volume " + volume + ", which would belong to " + owner
+                                        + " of the cluster; move it to another storage, which renames it"));
+            }
+            var other = theirs.get(guest.id());
             var leftovers = references.get(guest.id());
             if (other != null) {
                 plan.obstacles().add(collision(guest, other));

@@ -2,7 +2,6 @@ package org.quorate.provisioning.guests;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,10 +67,21 @@ public record GuestImport(ClusterTree tree, StagedGuests staged, String node) {
                 .map(StorageDefinition::id)
                 .filter(id -> !refusedStorages.contains(id))
                 .toList();
-        tree.update(
-                FileSet.USERS,
-                content -> pools.merge(UserConfig.parse(content), ids(accepted), acceptedStorages)
-                        .bytes());
+        // An earlier attempt may have imported a guest, but not its pool.
+        var members = new HashSet<>(ids(cluster.guestsOf(node)));
+        members.addAll(ids(accepted));
+        ids(refused).forEach(members::remove);
+        try {
+            tree.update(
+                    FileSet.USERS,
+                    content -> pools.merge(UserConfig.parse(content), members, acceptedStorages)
+                            .bytes());
+        } catch (TreeException e) {
+            // The guests are in use from now on, so the next attempt must not write them again.
+            staged.write(Belongings.select(own, refused, storages, own.text(FileSet.USERS))
+                    .files());
+            throw e;
+        }
 
         if (obstacles.isEmpty()) {
             staged.delete();
@@ -93,12 +103,12 @@ public record GuestImport(ClusterTree tree, StagedGuests staged, String node) {
     private Optional<String> obstacle(Guest guest, FileSet cluster, Set<String> refusedStorages) {
         var other = cluster.guests().get(guest.id());
         if (other != null) {
-            // An equal file at the same path is that of an interrupted import.
-            return other.equals(guest)
+            // An interrupted import has written it, and it may have been in use since.
+            return other.isVersionOf(guest)
                     ? Optional.empty()
                     : Optional.of(guest + " is not imported, because its ID is now in use by " + other + " on "
-                            + other.node() + "; destroy that guest, or delete "
-                            + staged.directory().resolve(guest.path()) + " to give this one up");
+                            + other.node() + "; if that is the same guest, delete "
+                            + staged.directory().resolve(guest.path()) + ", and otherwise move that one to a free ID");
         }
         return guest.volumes().stream()
                 .map(VolumeId::storage)
@@ -112,27 +122,31 @@ public record GuestImport(ClusterTree tree, StagedGuests staged, String node) {
     private void write(FileSet own, List<Guest> guests, FileSet cluster) throws TreeException, InterruptedException {
         for (var guest : guests) {
             var lineage = ReplicaGuard.LINEAGE + "/" + guest.id();
-            if (cluster.has(lineage) && !cluster.has(guest.path())) {
+            if (cluster.has(lineage) && !cluster.guests().containsKey(guest.id())) {
                 ClusterTree.await(tree.delete(lineage)); // it describes the replicas of an earlier guest
             }
         }
-        putAll(own, guests.stream().map(Guest::path).toList(), cluster);
-        putAll(
-                own,
-                guests.stream()
-                        .flatMap(guest -> guest.companions().stream())
-                        .filter(own::has)
-                        .toList(),
-                cluster);
+        var configurations = new ArrayList<String>();
+        var companions = new ArrayList<String>();
+        for (var guest : guests) {
+            // The files that the cluster has of an imported guest are newer than the staged ones.
+            boolean isNew = !cluster.guests().containsKey(guest.id());
+            if (isNew) {
+                configurations.add(guest.path());
+            }
+            guest.companions().stream()
+                    .filter(path -> own.has(path) && (isNew || !cluster.has(path)))
+                    .forEach(companions::add);
+        }
+        putAll(own, configurations);
+        putAll(own, companions);
     }
 
-    private void putAll(FileSet own, List<String> paths, FileSet cluster) throws TreeException, InterruptedException {
+    private void putAll(FileSet own, List<String> paths) throws TreeException, InterruptedException {
         var writes = new ArrayList<CompletableFuture<Long>>();
         for (var path : paths) {
-            if (!cluster.has(path) || !Arrays.equals(cluster.bytes(path), own.bytes(path))) {
-                tree.makeFolders(path.substring(0, path.lastIndexOf('/')));
-                writes.add(tree.put(path, own.bytes(path)));
-            }
+            tree.makeFolders(path.substring(0, path.lastIndexOf('/')));
+            writes.add(tree.put(path, own.bytes(path)));
             if (writes.size() == BATCH) {
                 awaitAll(writes);
             }

@@ -96,9 +96,9 @@ record PoolMerge(FileSet own) {
         return members.addAll(arriving) ? String.join(",", members) : text;
     }
 
-    /** Returns the text of the pools that have one of these members. */
+    /** Returns the text of the pools that have one of these members, without their other members. */
     String having(Collection<Long> guests, Collection<String> storages) {
-        var users = own.users();
+        var users = merge(UserConfig.parse(new byte[0]), guests, storages);
         for (var pool : own.users().pools().values()) {
             if (pool.guests().stream().noneMatch(guests::contains)
                     && pool.storages().stream().noneMatch(storages::contains)) {

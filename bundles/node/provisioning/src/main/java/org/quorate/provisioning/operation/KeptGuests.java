@@ -19,6 +19,7 @@ import org.quorate.provisioning.home.GuestStaging;
 record KeptGuests(LocalNode local) {
     static final String IMPORTED = "Its guests, storages and pools are imported.";
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT_PER_FILE = Duration.ofMillis(100);
     private static final Duration POLL = Duration.ofMillis(100);
 
     GuestStaging staging() {
@@ -81,10 +82,11 @@ record KeptGuests(LocalNode local) {
         var staged = staging().staged();
         long start = System.nanoTime();
         try {
+            var timeout = TIMEOUT.plus(TIMEOUT_PER_FILE.multipliedBy(staged.count()));
             while (staged.isPending()) {
-                if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                if (System.nanoTime() - start > timeout.toNanos()) {
                     throw ProvisioningException.environment(JoinOperation.COMMAND
-                            + ": the guests are not imported after " + TIMEOUT.toSeconds() + " s, and remain in "
+                            + ": the guests are not imported after " + timeout.toSeconds() + " s, and remain in "
                             + staged.directory() + "; the node imports them when it is quorate; see 'quorate doctor'");
                 }
                 Thread.sleep(POLL);

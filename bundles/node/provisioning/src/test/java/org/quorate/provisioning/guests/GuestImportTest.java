@@ -1,6 +1,7 @@
 package org.quorate.provisioning.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,6 +107,39 @@ class GuestImportTest {
             assertThat(staged.exists()).isFalse();
         }
         assertThat(interruptions).isEqualTo(6);
+    }
+
+    @Test
+    void guestsAreNotWrittenAgainAfterTheirPoolsHaveFailed() throws Exception {
+        var other = new FailingTree();
+        other.texts().putAll(CLUSTER);
+        other.writesLeft = 5;
+        assertThatExceptionOfType(TreeException.class).isThrownBy(() -> run(other));
+        other.texts().putAll(Map.of(VM, "edited", "user.cfg", ""));
+        other.texts().remove(CT);
+
+        other.writesLeft = Integer.MAX_VALUE;
+        run(other);
+        assertThat(other.text(VM)).isEqualTo("edited");
+        assertThat(other.has(CT)).isFalse();
+        assertThat(other.text("user.cfg")).contains("pool:web:a%3Ab:100:fast:", "pool:db:ours:::");
+        assertThat(staged.exists()).isFalse();
+    }
+
+    @Test
+    void aGuestThatWasChangedAfterAnInterruptedImportKeepsTheChange() throws Exception {
+        var edited = Map.of(VM, OWN.get(VM) + "memory: 64\n", "firewall/100.fw", "edited");
+        tree.texts().putAll(edited);
+        run(tree);
+        assertThat(staged.exists()).isFalse();
+        assertThat(tree.texts()).containsAllEntriesOf(edited).containsKeys(CT, "qemu-layout/100");
+    }
+
+    @Test
+    void aNewGuestWithTheIdOnTheSameNodeIsAnother() throws Exception {
+        tree.texts().put(VM, "scsi0: fast:100/vm-100-disk-1.raw\n");
+        run(tree);
+        assertThat(staged.text(VM)).contains(OWN.get(VM));
     }
 
     private void stageAgain() throws IOException {

@@ -54,6 +54,13 @@ class ImportPlanTest {
     }
 
     @Test
+    void aVolumeWithTheIdOfAGuestOfTheClusterIsAnObstacle() {
+        own.put(VM, "scsi0: local:200/vm-200-disk-0.raw\n");
+        cluster.put("nodes/n1/qemu-server/200.conf", "name: a\n");
+        assertThat(plan().obstacles()).singleElement().asString().contains("would belong to VM 200");
+    }
+
+    @Test
     void aGuestFromAnEarlierMembershipHasItsOwnRemedy() {
         cluster.put(VM, "name: old\n");
         assertThat(plan().obstacles()).singleElement().asString().contains("delete " + VM + " in the cluster");
