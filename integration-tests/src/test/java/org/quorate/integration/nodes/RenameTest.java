@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.rename.RackMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,39 @@ class RenameTest {
             Files.delete(cluster.file(1, "racks.fail"));
             assertThat(command.get().output())
                     .contains("Node n2 is now x.", "still mention n2; check them: notes.txt\n");
+        }
+    }
+
+    /** The watchdog and the disk are regular files. */
+    @Test
+    void aNodeKeepsItsSbdSlotEvenIfItFailsBeforeItLearnsItsName() throws Exception {
+        try (var cluster = TestCluster.start(directory.resolve("cluster"))) {
+            var disk = Files.write(directory.resolve("sbd"), new byte[4 << 20]);
+            cluster.shell(1, "sbd:create --watchdog 3 " + disk);
+            for (var setting : List.of(
+                    "sysrq " + Files.createFile(directory.resolve("sysrq")),
+                    "watchdog " + Files.createFile(directory.resolve("watchdog")),
+                    "watchdog.seconds 3",
+                    "device " + disk)) {
+                cluster.shell(3, "settings:set org.quorate.sbd " + setting);
+            }
+            Await.match("n3 .*\\barmed", () -> cluster.shell(3, "sbd:list").output());
+            Files.writeString(
+                    Files.createDirectories(cluster.file(1, "ha")).resolve("fence.cfg"),
+                    "device disk fence_sbd_native device=%s\nconnect disk node=n3 plug=n3\nconnect disk node=old plug=old\n"
+                            .formatted(disk));
+            assertRefused(cluster, "n3 old", "ha/fence.cfg refers to an earlier node old");
+            Files.writeString(
+                    cluster.file(1, "ha/fence.cfg"),
+                    "device disk fence_sbd_native device=%s\nconnect disk node=n3 plug=n3\n".formatted(disk));
+
+            assertThat(rename(cluster, 1, "n3 x").output()).contains("Node n3 is now x.");
+            Await.match("\\bx .*\\barmed", () -> cluster.shell(3, "sbd:list").output());
+            assertThat(cluster.shell(3, "sbd:list").output()).doesNotContain("n3");
+            cluster.kill(3);
+            cluster.awaitMembers(1, 2);
+            assertThat(rename(cluster, 1, "x y").output()).contains("Node x is now y.");
+            assertThat(cluster.shell(1, "fence:off y").output()).containsPattern("y +off +power +disk");
         }
     }
 

@@ -2,55 +2,17 @@ package org.quorate.integration.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Renames the node of a writing VM under HA, with kills and a power failure. Each test continues with the names of the previous one. */
+/** Renames nodes that are online, off and cut off. */
 @Tag("system")
 @Tag("safety")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class SiteRenameTest extends OnSite {
-    private static final String RECORD = "/etc/pve/priv/plugin-state/node-rename";
-    private static final String MOVING = "[ -e /etc/pve/nodes/$new/qemu-server/1000.conf ]";
-    private static final int STOPPED_GUESTS = 500;
-
-    @SuppressWarnings("NullAway.Init")
-    private static Guest guest;
-
-    private static String name = "n2";
-    private static String process = "";
-
-    @BeforeAll
-    static void createReferences() {
-        site.enableFencing(Duration.ofSeconds(2));
-        guest = site.guest(100).storage("shared").startOn(site.node(2));
-        site.node(2).run("""
-                cd /etc/pve
-                for id in $(seq 1000 %d); do echo 'memory: 16' >qemu-server/$id.conf; done
-                printf 'dir: only\\n\\tpath /srv/only\\n\\tnodes n2\\n\\tdisable\\n' >/tmp/only
-                { cat storage.cfg; echo; cat /tmp/only; } >/tmp/storage.cfg
-                cp /tmp/storage.cfg storage.cfg
-                printf '[OPTIONS]\\nlog_level_in: info\\n' >local/host.fw
-                printf 'vzdump: nightly\\n\\tschedule 2099-01-01\\n\\tnode n2\\n\\tall 1\\n\\tenabled 0\\n' >jobs.cfg
-                pveum user add watcher@pve
-                pveum acl modify /nodes/n2 --users watcher@pve --roles PVEAuditor
-                ha-manager add vm:100
-                ha-manager rules add node-affinity home --resources vm:100 --nodes n2:2,n1:1
-                """.formatted(999 + STOPPED_GUESTS));
-        site.node(1).await("ha-manager status", "vm:100 \\(n2, started\\)");
-        process = process();
-    }
-
-    private static String process() {
-        return site.node(2).run("pgrep -f '[q]emu-system'");
-    }
-
+class SiteRenameTest extends OnRenamedSite {
     @Test
     @Order(1)
     void aDryRunListsTheChangesAndTheObstacles() {
@@ -79,43 +41,15 @@ class SiteRenameTest extends OnSite {
                 .contains("\"running\"");
     }
 
-    /** Kills the coordinator and the renamed node together, so the cluster also loses its quorum. */
     @Test
     @Order(3)
-    void aKillAtAnyStepEndsInTheNewState() {
-        var configured = "grep -q \"name: $new$\" /etc/pve/corosync.conf";
-        // While HA is armed, it may fence a node that was killed.
-        killAt("prepared", Duration.ofMinutes(5), n3, "[ -e %s/prepared ] || %s".formatted(RECORD, configured));
-        killAt("committed", Duration.ofSeconds(2), n3, "[ -e %s/committed ]".formatted(RECORD));
-        killAt("configured", Duration.ofSeconds(2), n3, configured);
-        killAt("restarting", Duration.ofSeconds(2), n2, "grep -q $new /etc/hosts");
-        killAt("moving", Duration.ofSeconds(2), n3, MOVING);
-        killAt("ended", Duration.ofMinutes(5), n3, configured + " && [ ! -e %s/committed ]".formatted(RECORD));
-    }
-
-    private void killAt(String next, Duration fenceDelay, Node observer, String condition) {
-        site.delayFencing(fenceDelay);
-        var killers = List.of(n1, n2).stream()
-                .map(node -> node.start("pid=$(systemctl show --value -p MainPID quorate)\n"
-                        + "until [ -e /share/%s ]; do sleep 0.02; done; kill -9 $pid".formatted(next)))
-                .toList();
-        var trigger =
-                observer.start("new=%s; until %s; do sleep 0.02; done; touch /share/$new".formatted(next, condition));
-        var command = "quorate cluster rename " + name + " " + next;
-        assertThat(n3.attempt(command).output()).contains("is now " + next);
-        assertThat(trigger.finish().exitCode()).isZero();
-        killers.forEach(killer -> assertThat(killer.finish().exitCode()).isZero());
-        site.awaitHealthy();
-        assertThat(n1.run(command)).contains("is now " + next);
-        assertRenamed(next);
-        assertUndisturbed();
-    }
-
-    @Test
-    @Order(4)
     void aNodeThatIsOffLearnsItsOwnNameAndThatOfAnother() {
         n3.powerOff();
         assertThat(n1.run("quorate cluster rename n3 spare")).contains("It takes that name when it starts");
+        assertThat(n1.attempt("quorate cluster rename n1 n3").output()).contains("n3 is a former name of spare");
+        assertThat(n1.attempt("pvecm addnode n3 --link0 10.10.10.9 --link1 10.10.20.9")
+                        .output())
+                .contains("n3 is a former name of spare");
         n1.run("quorate cluster rename " + name + " second");
         n3.boot();
         site.awaitHealthy();
@@ -127,47 +61,20 @@ class SiteRenameTest extends OnSite {
     }
 
     @Test
-    @Order(5)
-    void aPowerFailureOfAllNodesEndsInTheNewState() {
-        long written = guest.awaitProgress().writes();
-        site.delayFencing(Duration.ofMinutes(5));
-        var command = n3.start("quorate cluster rename " + name + " last");
-        n1.run("new=last; until %s; do sleep 0.02; done".formatted(MOVING));
-        site.nodes().forEach(Node::cutPower);
-        var _ = command.finish();
-        site.recover();
-        assertThat(n1.run("quorate cluster rename " + name + " last")).contains("is now last");
-        assertRenamed("last");
-        var status = guest.awaitProgress();
-        assertThat(status.found()).isGreaterThanOrEqualTo(written);
-        assertThat(status.messages()).isEmpty();
-        assertThat(List.of(n1, n3))
-                .allMatch(node -> node.attempt("pgrep -f '[q]emu-system'").exitCode() == 1);
-    }
-
-    private void assertRenamed(String next) {
-        var previous = name;
-        name = next;
-        assertThat(n2.run("hostname; cat /etc/hostname; readlink /etc/pve/local"))
-                .isEqualTo("%1$s\n%1$s\nnodes/%1$s\n".formatted(next));
-        for (var node : site.nodes()) {
-            node.await("getent hosts " + next, "^192.168.15.2 ");
-        }
-        assertThat(
-                        n1.run(
-                                "cd /etc/pve; cat storage.cfg jobs.cfg user.cfg ha/rules.cfg ha/fence.cfg; ls nodes ha/claims/*"))
-                .contains("nodes " + next + "\n", "node " + next + "\n", "/nodes/" + next + ":", next + ":2")
-                .contains("node=" + next + " plug=2")
-                .doesNotContainPattern("\\b" + previous + "\\b");
-        assertThat(n2.run("cd /etc/pve; ls qemu-server/ | wc -l; cat local/host.fw"))
-                .startsWith((STOPPED_GUESTS + 1) + "\n")
-                .contains("log_level_in");
-        n1.await("ha-manager status", "fencing armed.*vm:100 \\(" + next + ", started\\)");
-    }
-
-    private void assertUndisturbed() {
-        assertThat(guest.awaitProgress().messages()).isEmpty();
-        assertThat(process()).isEqualTo(process);
-        assertThat(n1.run("ls /etc/pve/ha; quorate timeline")).doesNotContain("fenced", "was paused");
+    @Order(4)
+    void aNodeThatIsCutOffKeepsItsGuestRunning() {
+        var other = site.guest(101).storage("shared").startOn(n3);
+        var claims = "/etc/pve/priv/plugin-state/volume-claims";
+        n1.await("ls " + claims + "/spare", "101");
+        n3.faults().cut(Network.LINK0, Network.LINK1);
+        n1.awaitVotes(2);
+        n1.run("quorate cluster rename spare third");
+        n3.faults().heal();
+        n3.await("hostname; quorate shell -c node:state", "^third\n.*name=third");
+        site.awaitHealthy();
+        assertThat(other.awaitProgress().messages()).isEmpty();
+        n1.await("ls /etc/pve/nodes", "^n1\nsecond\nthird\n");
+        assertThat(n1.run("find " + claims + " -type f")).contains("third/101").doesNotContain("spare");
+        assertUndisturbed();
     }
 }

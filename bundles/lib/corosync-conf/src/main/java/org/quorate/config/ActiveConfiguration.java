@@ -95,6 +95,11 @@ public interface ActiveConfiguration extends KnownNodes {
         return false;
     }
 
+    @Override
+    default FormerNames formerNames() {
+        return FormerNames.of(cluster().document());
+    }
+
     /** Why the last file was not used, or what of it waits for the next start; a line for each, empty if it is in use. */
     List<String> refused();
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.CorosyncConf.Section;
 
@@ -48,6 +49,18 @@ public record FormerNames(Map<String, String> currentNames) {
     /** Returns the current name for a former one, and any other name unchanged. */
     public String current(String name) {
         return currentNames.getOrDefault(withoutDomain(name), name);
+    }
+
+    /**
+     * Returns why another node cannot take a name yet. The file then forgets whose name it was, which an offline node may not have learned.
+     *
+     * @param offline the names of the configured nodes that are no members
+     */
+    public Optional<String> obstacleToReuse(String name, List<String> offline) {
+        return contains(name) && !offline.isEmpty()
+                ? Optional.of(name + " is a former name of " + current(name) + ", and may still be known as that to "
+                        + String.join(", ", offline) + "; start all nodes first, or choose another name")
+                : Optional.empty();
     }
 
     /** Returns the former names of a node, the oldest first. */

@@ -21,6 +21,11 @@ public interface KnownNodes {
         return members().local().addresses().firstEntry().getValue().getAddress();
     }
 
+    /** Returns the names that the nodes had before they were renamed. */
+    default FormerNames formerNames() {
+        return FormerNames.NONE;
+    }
+
     /** Returns whether the management address is that of the first link only because the host name has no usable one. The default is false. */
     default boolean lacksHostAddress() {
         return false;

@@ -38,6 +38,14 @@ class FormerNamesTest {
     }
 
     @Test
+    void aFormerNameIsFreeOnlyWhileAllNodesAreOnline() {
+        var names = new FormerNames(Map.of("n2", "x"));
+        assertThat(names.obstacleToReuse("n2", List.of("n3"))).get().asString().contains("former name of x", "n3");
+        assertThat(names.obstacleToReuse("n2", List.of())).isEmpty();
+        assertThat(names.obstacleToReuse("n4", List.of("n3"))).isEmpty();
+    }
+
+    @Test
     void aNodeThatMissedTwoRenamesFindsItselfAndIsNotRemoved() throws ConfigurationException {
         var third = ClusterConfig.of(rename(rename(first, "b", "c"), "c", "d"));
         assertThat(third.warnings()).noneMatch(warning -> warning.contains("former_names"));

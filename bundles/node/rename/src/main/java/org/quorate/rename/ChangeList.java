@@ -31,6 +31,7 @@ final class ChangeList implements RenameChanges {
     private final List<String> sharedLines = new ArrayList<>();
     private final List<String> localLines = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
+    private final List<String> referring = new ArrayList<>();
     private final List<Action> shared = new ArrayList<>();
     private final List<LocalAction> local = new ArrayList<>();
 
@@ -51,6 +52,7 @@ final class ChangeList implements RenameChanges {
         }
         if (!Arrays.equals(before, after)) {
             sharedLines.add(EDIT + path);
+            referring.add(path);
             shared.add(() -> tree.update(path, content -> edited(content, edit)));
         }
     }
@@ -65,6 +67,7 @@ final class ChangeList implements RenameChanges {
     public void move(String from, String to) {
         if (tree.has(from)) {
             sharedLines.add("move " + from + " to " + to);
+            referring.add(from);
             shared.add(() -> {
                 moves.move(from, to);
                 moves.deleteDirectories(from);
@@ -112,6 +115,11 @@ final class ChangeList implements RenameChanges {
     @Override
     public void obstacle(String text) {
         obstacles.add(text);
+    }
+
+    /** Returns the paths in the cluster file system that refer to the old name. */
+    List<String> referring() {
+        return referring;
     }
 
     Report report() {

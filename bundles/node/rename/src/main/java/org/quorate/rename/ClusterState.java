@@ -65,11 +65,13 @@ record ClusterState(
             obstacles.add("node " + names.oldName() + " has no key 'name' in corosync.conf; add 'name: "
                     + names.oldName() + "' first");
         }
-        var former = FormerNames.of(config.document());
-        find(former.current(names.newName()))
-                .filter(node -> former.contains(names.newName()) && !ring.contains(node.nodeId()))
-                .ifPresent(node -> obstacles.add("node " + name(node)
-                        + " is offline, and may still use its former name " + names.newName() + "; start it first"));
+        var offline = nodes.nodes().stream()
+                .filter(node -> !ring.contains(node.nodeId()))
+                .map(ClusterState::name)
+                .toList();
+        FormerNames.of(config.document())
+                .obstacleToReuse(names.newName(), offline)
+                .ifPresent(obstacles::add);
         NodelistEdit.waiting(config.document())
                 .keySet()
                 .forEach(node ->

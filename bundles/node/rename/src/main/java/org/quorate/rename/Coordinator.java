@@ -144,7 +144,11 @@ final class Coordinator {
     private List<String> follow(NodeRename names) throws InterruptedException {
         var cluster = state.get();
         var waiting = new ArrayList<>(ask(Step.FOLLOW, names).problems());
-        cluster.incapable().forEach(id -> waiting.add("node " + cluster.name(id) + " is starting or stopping"));
+        cluster.incapable()
+                .forEach(
+                        id -> waiting.add(
+                                "node " + cluster.name(id)
+                                        + " is starting or stopping, or runs corosync or a release before 0.4.0, and must be upgraded or stopped"));
         if (!state.get().capable().equals(cluster.capable())) {
             waiting.add("the membership has changed");
         }
@@ -163,8 +167,8 @@ final class Coordinator {
                 return;
             }
         }
-        // No member runs under the old name once all have replied. Any other node must fetch the new corosync.conf to
-        // join.
+        // No member runs under the old name once all have replied. One that returns later finds its new name in the
+        // files.
         var waiting = follow(names);
         if (rename.wasOnline() && !state.get().capable().contains(rename.nodeId()) && !isOverdue()) {
             waiting = List.of("node " + names.newName() + " is restarting");

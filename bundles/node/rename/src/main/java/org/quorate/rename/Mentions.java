@@ -12,7 +12,7 @@ import org.quorate.tree.TreeSnapshot;
 final class Mentions {
     /** These keep the old name on purpose, or could have it by chance. */
     private static final Pattern IGNORED =
-            Pattern.compile("corosync\\.conf.*|priv/merge-conflicts/.*|.*\\.(pem|key|pub|crt|pw)");
+            Pattern.compile("corosync\\.conf.*|priv/(merge-conflicts/.*|join-tokens)|.*\\.(pem|key|pub|crt|pw)");
 
     private Mentions() {}
 

@@ -2,6 +2,7 @@ package org.quorate.rename;
 
 import java.util.List;
 import org.quorate.spi.rename.NodeRename;
+import org.quorate.support.Renaming;
 import org.quorate.tree.ClusterTree;
 import org.quorate.tree.RuntimeState;
 import org.quorate.tree.TreeException;
@@ -49,6 +50,20 @@ record NodeFiles(ClusterTree tree, NodeRename names) {
             moves.delete(from() + "/" + name);
         }
         moves.move(from(), to());
+    }
+
+    /** Deletes an old directory that has appeared again after the rename. The files under the new name take precedence. */
+    void removeLeftovers() throws TreeException, InterruptedException {
+        ClusterTree.await(tree.sync());
+        if (Renaming.isUnderWay(tree)) {
+            return;
+        }
+        for (var file : TreeMoves.files(tree.snapshot(), from())) {
+            if (tree.has(to() + file.path().substring(from().length()))) {
+                new TreeMoves(tree).delete(file.path());
+            }
+        }
+        deleteOld();
     }
 
     /** Deletes the old directory. HA takes its absence for the removal of a node, so this comes after all other changes. */

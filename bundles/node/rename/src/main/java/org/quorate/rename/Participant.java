@@ -56,6 +56,7 @@ final class Participant {
             var changes = new ChangeList(tree);
             call(service, "describe", CALL_TIMEOUT, () -> {
                         service.describe(names, changes);
+                        findLeftovers(service, names).forEach(changes::obstacle);
                         return Optional.empty();
                     })
                     .ifPresentOrElse(all.problems()::add, () -> {
@@ -65,6 +66,22 @@ final class Participant {
                     });
         }
         return all;
+    }
+
+    /** What a removed node has left under the new name, such as its fence device, would apply to the renamed one. */
+    private List<String> findLeftovers(NodeReferences service, NodeRename names)
+            throws IOException, TreeException, InterruptedException {
+        var name = names.newName();
+        if (active.get().nodes().stream()
+                .anyMatch(node -> FormerNames.withoutDomain(node.name()).equals(name))) {
+            return List.of(); // the coordinator reports that
+        }
+        var reverse = new ChangeList(tree);
+        service.describe(new NodeRename(name, names.oldName()), reverse);
+        return reverse.referring().stream()
+                .map(path -> path + " refers to an earlier node " + name + ", and would apply to " + names.oldName()
+                        + "; remove that reference")
+                .toList();
     }
 
     /** Suspends the services, and returns what they are waiting for. */

@@ -62,6 +62,10 @@ public final class RenameService {
     private final List<TreeWatch> watches;
     private final AtomicBoolean restarting = new AtomicBoolean();
 
+    private record Parsed(String text, Optional<ClusterConfig> config) {}
+
+    private volatile Parsed parsed = new Parsed("", Optional.empty());
+
     /** The problems that were logged last. Used by the participant's thread. */
     private List<String> logged = List.of();
 
@@ -92,6 +96,8 @@ public final class RenameService {
                 tree.watch(Renaming.PREPARED, this::changed),
                 tree.watch(Renaming.COMMITTED, this::changed),
                 tree.watch(CONFIGURATION, this::changed));
+        // A node that was cut off receives the moved files at once, before any watch can report its new name.
+        lifecycle.setRenameCheck(() -> identity() != Identity.SETTLED);
         checkIdentity();
         group.join();
         changed();
@@ -117,6 +123,7 @@ public final class RenameService {
 
     @Deactivate
     void close() {
+        lifecycle.setRenameCheck(() -> false);
         watches.forEach(TreeWatch::close);
         participating.executor.shutdownNow();
         coordinating.executor.shutdownNow();
@@ -134,9 +141,7 @@ public final class RenameService {
 
     /** Holds this node's managers while its files are under another name, and restarts it when it has a new one. */
     private synchronized Identity checkIdentity() {
-        var files = tree.snapshot();
-        var text = files.file(CONFIGURATION).map(file -> new String(file.content(), UTF_8));
-        var identity = Identity.of(self, active.cluster(), text.flatMap(RenameService::parse), RenameRecord.in(files));
+        var identity = identity();
         lifecycle.setRenaming(identity != Identity.SETTLED);
         if (identity == Identity.OUTDATED && !restarting.getAndSet(true)) {
             var name = FormerNames.of(active.cluster().document()).current(self.name());
@@ -144,6 +149,19 @@ public final class RenameService {
             var _ = participating.executor.schedule(process::startAgain, RESTART_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
         return identity;
+    }
+
+    private Identity identity() {
+        var files = tree.snapshot();
+        var text = files.file(CONFIGURATION)
+                .map(file -> new String(file.content(), UTF_8))
+                .orElse("");
+        var last = parsed;
+        if (!last.text().equals(text)) {
+            last = new Parsed(text, parse(text));
+            parsed = last;
+        }
+        return Identity.of(self, active.cluster(), last.config(), RenameRecord.in(files));
     }
 
     private static Optional<ClusterConfig> parse(String text) {
@@ -179,12 +197,27 @@ public final class RenameService {
     }
 
     private List<String> resume() throws InterruptedException {
-        var problems = participant.resume();
+        var problems = new ArrayList<>(participant.resume());
+        removeLeftovers().ifPresent(problems::add);
         if (!problems.equals(logged)) {
             problems.forEach(problem -> LOG.log(Level.WARNING, "rename: not complete on this node: {0}", problem));
         }
         logged = problems;
         return problems;
+    }
+
+    /** A node that was cut off during its rename may have created its old directory again before it restarted. */
+    private Optional<String> removeLeftovers() throws InterruptedException {
+        try {
+            for (var former : active.formerNames().ofNode(self.name())) {
+                if (tree.has("nodes/" + former)) {
+                    new NodeFiles(tree, new NodeRename(former, self.name())).removeLeftovers();
+                }
+            }
+            return Optional.empty();
+        } catch (TreeException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     private Report perform(Step step, NodeRename names) {

@@ -76,6 +76,22 @@ class ReferencesTest {
     }
 
     @Test
+    void aReferenceToAnEarlierNodeWithTheNewNameIsAnObstacle(@TempDir Path home) throws Exception {
+        var config = ClusterConfig.parse(CoordinatorTest.CONFIGURATION, "before");
+        tree.texts().put("jobs.cfg", "vzdump: a\n\tnode n2\n");
+        tree.texts().put("replication.cfg", "local: 100-0\n\ttarget new\n");
+        var participant = new Participant(
+                tree,
+                () -> config,
+                () -> List.of(new ConfigurationFiles(tree)),
+                new LocalJournal(home.resolve("renames")));
+        assertThat(participant.plan(NAMES).problems())
+                .singleElement()
+                .asString()
+                .startsWith("replication.cfg refers to an earlier node new");
+    }
+
+    @Test
     void aNodeThatWasOffMovesItsGraphsOnce(@TempDir Path home) throws Exception {
         var before = ClusterConfig.parse(CoordinatorTest.CONFIGURATION, "before");
         var after = ClusterConfig.of(FormerNames.rename(before.document(), "n2", "new", Map.of()));

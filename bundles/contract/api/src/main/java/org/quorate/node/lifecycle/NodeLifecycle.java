@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * The state of one run of a node, from the start of its framework to the stop. It outlives the update of any bundle. The launcher exports
@@ -64,7 +65,9 @@ public final class NodeLifecycle {
     private Phase phase = Phase.RUNNING;
 
     /** Guarded by this. */
-    private boolean renaming;
+    private volatile boolean renaming;
+
+    private volatile BooleanSupplier renameCheck = () -> false;
 
     private volatile Mode mode = Mode.ACTIVE;
     private volatile Set<String> features = Set.of();
@@ -118,9 +121,17 @@ public final class NodeLifecycle {
         return hasReached(wanted);
     }
 
-    /** Returns whether the cluster file system may have this node's files under another name than the one with which it runs. */
-    public synchronized boolean isRenaming() {
-        return renaming;
+    /**
+     * Returns whether the cluster file system may have this node's files under another name than the one with which it runs. The result
+     * covers everything that the caller has read from the file system before the call.
+     */
+    public boolean isRenaming() {
+        return renaming || renameCheck.getAsBoolean();
+    }
+
+    /** Sets the function with which {@link #isRenaming} examines the current files. It must not block. */
+    public void setRenameCheck(BooleanSupplier check) {
+        renameCheck = check;
     }
 
     /** Records the state of {@link #isRenaming}. */

@@ -16,6 +16,7 @@ public interface NodeReferences {
     /**
      * Declares what must change, and what prevents the rename. Must not change anything itself, because a dry run calls it too. The node
      * also calls it for an earlier rename when the service is registered, and then applies only the local changes that it has missed.
+     * Before the commit, it calls it with the names exchanged, and refuses the rename if anything refers to the new name.
      */
     void describe(NodeRename rename, RenameChanges changes) throws IOException, TreeException, InterruptedException;
 

@@ -1,5 +1,7 @@
 package org.quorate.fence.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +14,7 @@ import org.quorate.spi.rename.NodeReferences;
 import org.quorate.spi.rename.NodeRename;
 import org.quorate.spi.rename.RenameChanges;
 import org.quorate.tree.ClusterTree;
+import org.quorate.tree.TreeException;
 
 /**
  * Renames a node in the configuration and the state of fencing. The record of its last fence keeps the old name, because a newer file would
@@ -30,9 +33,14 @@ public final class FenceReferences implements NodeReferences {
     }
 
     @Override
-    public void describe(NodeRename rename, RenameChanges changes) {
+    public void describe(NodeRename rename, RenameChanges changes) throws TreeException {
         for (var path : List.of(FenceConfig.PATH, FenceConfig.PATH + ".new")) {
             changes.edit(path, text -> renamed(text, rename));
+        }
+        for (var agent : agentsBoundToName(new String(tree.contentOrEmpty(FenceConfig.PATH), UTF_8), rename)) {
+            changes.obstacle(
+                    FenceConfig.PATH + " fences " + rename.oldName() + " with " + agent
+                            + ", whose disk knows the node by that name; remove that line, and set the device up again afterwards");
         }
         var files = tree.snapshot();
         var miswired = MiswiredDevices.DIRECTORY + "/" + rename.oldName() + "@";
@@ -57,11 +65,22 @@ public final class FenceReferences implements NodeReferences {
         }
     }
 
+    /** The sbd daemon reads the slot of the name with which it started, and fence_scsi derives the registered key from the name. */
+    static List<String> agentsBoundToName(String text, NodeRename rename) {
+        var agents = FenceConfig.agents(text);
+        return LINE.matcher(text)
+                .results()
+                .filter(line -> !renamed(line.group(), rename).equals(line.group()))
+                .map(line -> agents.getOrDefault(line.group(2), ""))
+                .filter(List.of("fence_sbd", "fence_scsi")::contains)
+                .toList();
+    }
+
     /** A plug is the label of an outlet or a virtual machine, and stays. Only SBD addresses a node by its host name there. */
     static String renamed(String text, NodeRename rename) {
         var agents = FenceConfig.agents(text);
         return LINE.matcher(text).replaceAll(line -> {
-            boolean sbd = agents.getOrDefault(line.group(2), "").startsWith("fence_sbd");
+            boolean sbd = agents.getOrDefault(line.group(2), "").equals("fence_sbd_native");
             var key = "\\h(?:node|nodename" + (sbd ? "|plug|port" : "") + ")=[\"']?";
             return Matcher.quoteReplacement(
                     line.group(1) + line.group(2) + rename.replaceBetween(line.group(3), key, "[\"'\\s]|$"));

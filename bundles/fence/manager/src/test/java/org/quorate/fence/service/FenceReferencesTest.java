@@ -7,6 +7,22 @@ import org.quorate.spi.rename.NodeRename;
 
 class FenceReferencesTest {
     @Test
+    void aDiskThatKnowsTheNameIsAnObstacleForItsNodesOnly() {
+        var text = """
+                device old fence_sbd devices=/dev/a
+                device disk fence_sbd_native device=/dev/b
+                device keys fence_scsi devices=/dev/c
+                connect old node=n2 plug=n2
+                connect keys node=n2 plug=n2
+                connect disk node=n3 plug=n3
+                """;
+        assertThat(FenceReferences.agentsBoundToName(text, new NodeRename("n2", "new")))
+                .containsExactly("fence_sbd", "fence_scsi");
+        assertThat(FenceReferences.agentsBoundToName(text, new NodeRename("n3", "new")))
+                .isEmpty();
+    }
+
+    @Test
     void onlyThePlugOfSbdIsAHostName() {
         var text = """
                 device n2 fence_pve ip=n2

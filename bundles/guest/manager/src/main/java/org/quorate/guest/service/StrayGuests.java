@@ -54,10 +54,6 @@ final class StrayGuests {
     /** Pauses each stray process. */
     void pauseAll() {
         scheduled.set(false);
-        if (NodeLifecycle.current().isRenaming()) {
-            checkAfter(REPLAY_POLL_MILLIS); // the other node may be this one, under its other name
-            return;
-        }
         try {
             var guests = new HashSet<>(host.active().guests());
             guests.removeIf(guest ->
@@ -89,6 +85,11 @@ final class StrayGuests {
                     .filter(node -> !node.equals(host.files().node()));
             if (owner.isEmpty()
                     || reservations.holder(guest).filter(MOVES::contains).isPresent()) {
+                return;
+            }
+            if (NodeLifecycle.current()
+                    .isRenaming()) { // after the read, because the owner may be this node's other name
+                checkAfter(REPLAY_POLL_MILLIS);
                 return;
             }
             var runtime = host.runtime(guest.type());

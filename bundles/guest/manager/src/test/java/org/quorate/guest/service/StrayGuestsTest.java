@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.pve.formats.GuestType;
 import org.quorate.support.StagedGuests;
 
@@ -48,6 +49,18 @@ class StrayGuestsTest {
         staged.write(Map.of("nodes/n1/qemu-server/100.conf", new byte[0]));
         assertThat(isPausedAfterACheck()).isFalse();
         staged.delete();
+        assertThat(isPausedAfterACheck()).isTrue();
+    }
+
+    @Test
+    void leavesAGuestRunningWhoseFileHasMovedWithARename() throws Exception {
+        moveToN2();
+        NodeLifecycle.current().setRenameCheck(() -> true);
+        try {
+            assertThat(isPausedAfterACheck()).isFalse();
+        } finally {
+            NodeLifecycle.current().setRenameCheck(() -> false);
+        }
         assertThat(isPausedAfterACheck()).isTrue();
     }
 

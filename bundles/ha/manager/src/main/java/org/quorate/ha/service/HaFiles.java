@@ -22,6 +22,7 @@ import org.quorate.ha.manager.Claim;
 import org.quorate.ha.manager.Place;
 import org.quorate.ha.manager.Plan;
 import org.quorate.ha.manager.Request;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.pve.formats.DatacenterConfig;
 import org.quorate.pve.formats.Section;
 import org.quorate.pve.view.ClusterView;
@@ -195,6 +196,9 @@ final class HaFiles implements HaStore {
     public long catchUp() throws TreeException, InterruptedException {
         var sync = tree.sync();
         ClusterTree.await(sync);
+        if (NodeLifecycle.current().isRenaming()) { // the new files would assign this node's services to its other name
+            throw new TreeException(TreeError.EBUSY, "this node is being renamed");
+        }
         return sync.join();
     }
 

@@ -67,7 +67,7 @@ public record AddressEdit(ClusterConfig next, boolean changes, SortedSet<Integer
     }
 
     /** Returns the host of the QNetd server; empty without one. */
-    static Optional<String> qnetd(CorosyncConf file) {
+    public static Optional<String> qnetd(CorosyncConf file) {
         return file.sections(QNETD).stream()
                 .flatMap(net -> net.value("host").stream())
                 .reduce((_, last) -> last);

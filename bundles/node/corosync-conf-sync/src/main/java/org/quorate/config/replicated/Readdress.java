@@ -143,6 +143,10 @@ public final class Readdress implements ClusterAddresses {
             report.obstacle("a trial cannot change the QNetd server; remove the line qdevice=, and edit"
                     + " quorum.device.net.host in corosync.conf");
         }
+        AddressEdit.qnetd(present.document())
+                .filter(_ -> wanted.qdevice().isEmpty())
+                .ifPresent(host -> report.warning("the QNetd server stays at " + host
+                        + "; check 'pvecm status' after removing the old addresses from the interfaces"));
         try {
             var method = MemberMove.method(configuration, edit.get().next());
             checkMethod(method, report);

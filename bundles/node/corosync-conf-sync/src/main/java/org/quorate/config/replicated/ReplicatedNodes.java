@@ -26,6 +26,7 @@ import org.quorate.config.ClusterDeparture;
 import org.quorate.config.ClusterNodes;
 import org.quorate.config.ConfigurationException;
 import org.quorate.config.CorosyncConf;
+import org.quorate.config.FormerNames;
 import org.quorate.config.NodeEntry;
 import org.quorate.config.NodelistEdit;
 import org.quorate.config.Problem;
@@ -141,6 +142,7 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
 
     @Override
     public ClusterConfig add(NodeEntry node) throws ConfigurationException, InterruptedException {
+        checkReuse(node, file.present());
         return file.change(present -> NodelistEdit.with(present, node));
     }
 
@@ -176,10 +178,23 @@ public final class ReplicatedNodes implements ClusterNodes, SharedConfiguration,
             throw SharedFile.refused("cannot be changed: the cluster is not quorate", "see pvecm status");
         }
         var present = file.present();
+        checkReuse(node, present);
         if (isStillToCome(node.name(), present)) {
             ClusterConfig.of(NodelistEdit.with(NodelistEdit.without(present, node.name()), node)); // in two steps
         } else {
             file.check(NodelistEdit.with(present, node));
+        }
+    }
+
+    private void checkReuse(NodeEntry node, CorosyncConf present) throws ConfigurationException {
+        var offline = file.inUse().members().nodes().stream()
+                .map(each -> each.name())
+                .filter(name -> !arrivals.isMember(name))
+                .toList();
+        var reuse = FormerNames.of(present).obstacleToReuse(node.name(), offline);
+        if (reuse.isPresent()) {
+            var parts = reuse.get().split("; ", 2);
+            throw SharedFile.refused("cannot get this node: " + parts[0], parts[1]);
         }
     }
 

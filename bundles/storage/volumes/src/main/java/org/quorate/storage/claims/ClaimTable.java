@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.storage.StorageException;
@@ -46,6 +47,7 @@ public final class ClaimTable implements AutoCloseable {
     private final ClaimFiles files;
     private final String self;
     private final Processes processes;
+    private final BooleanSupplier renaming;
     private final Map<Long, Set<Entry>> byOwner = new HashMap<>();
     private final KeyedLocks writing = new KeyedLocks();
     private final ScheduledExecutorService publisher =
@@ -59,21 +61,41 @@ public final class ClaimTable implements AutoCloseable {
     private final DelayedTask sweep = new DelayedTask(sweeper, REPAIR_DELAY, this::sweep);
     private final TreeWatch watch;
 
-    /** Takes over the claims that the previous process has published. */
-    public ClaimTable(ClaimFiles files, String self, Processes processes) {
+    /** Whether the claims of the previous process are in the table. Guarded by this object. */
+    private boolean adopted;
+
+    /**
+     * Takes over the claims that the previous process has published.
+     *
+     * @param renaming whether this node's files are not under its name yet
+     */
+    public ClaimTable(ClaimFiles files, String self, Processes processes, BooleanSupplier renaming) {
         this.files = files;
         this.self = self;
         this.processes = processes;
+        this.renaming = renaming;
         try {
-            for (long owner : files.owners(self)) {
-                for (var claim : files.read(self, owner)) {
-                    put(new Entry(claim.access() == Access.RUN ? RUNNING : INTERRUPTED, claim, true));
-                }
-            }
-        } catch (TreeException e) {
-            LOG.log(System.Logger.Level.WARNING, "cannot read this node's volume claims: " + e.getMessage());
+            adopt();
+        } catch (TreeException _) {
+            repair.request();
         }
         watch = files.tree().watch(ClaimFiles.DIRECTORY + "/" + self, repair::request);
+    }
+
+    /** Precedes every write, which would otherwise withdraw the claims of running guests that a rename has moved here. */
+    private synchronized void adopt() throws TreeException {
+        if (renaming.getAsBoolean()) {
+            throw new TreeException(TreeError.EBUSY, "this node is being renamed");
+        }
+        if (adopted) {
+            return;
+        }
+        for (long owner : files.owners(self)) {
+            for (var claim : files.read(self, owner)) {
+                put(new Entry(claim.access() == Access.RUN ? RUNNING : INTERRUPTED, claim, true));
+            }
+        }
+        adopted = true;
         if (!select(entry -> entry.holder().equals(INTERRUPTED)).isEmpty()) {
             sweep.request();
         }
@@ -152,6 +174,7 @@ public final class ClaimTable implements AutoCloseable {
 
     /** The lock keeps an older state of the table from being written after a newer one. */
     private void publish(long owner) throws TreeException, InterruptedException {
+        adopt();
         if (publisher.isShutdown() || !writing.acquire(Long.toString(owner), FILE_TIMEOUT)) {
             throw new TreeException(TreeError.EBUSY, "the storage service is stopping or overloaded");
         }
@@ -187,6 +210,7 @@ public final class ClaimTable implements AutoCloseable {
     /** Corrects the files after a failed write, a merge, or an operator's release. */
     private void repair() {
         try {
+            adopt();
             var owners = sharedOwners(select(Entry::shared));
             owners.addAll(files.owners(self));
             publishQuietly(owners);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.node.lifecycle.NodeLifecycle;
 import org.quorate.pve.formats.StorageDefinition;
 import org.quorate.pve.formats.VolumeId;
 import org.quorate.pve.view.VolumeReference;
@@ -41,7 +42,7 @@ final class Claims implements AutoCloseable {
         this.maxWait = maxWait;
         var files = new ClaimFiles(definitions.tree());
         others = new OtherNodes(files, definitions.node(), removed);
-        table = new ClaimTable(files, definitions.node(), this::requireClosedHere);
+        table = new ClaimTable(files, definitions.node(), this::requireClosedHere, NodeLifecycle.current()::isRenaming);
     }
 
     NodeStorage storage() {

@@ -6,22 +6,32 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.io.BlockDevice;
 
 /** The slots and mailboxes of an SBD device. Thread-safe; each call accesses the storage and may block indefinitely. */
 public final class SbdDisk implements Closeable {
     private final BlockDevice device;
     private final SbdHeader header;
+    private final Supplier<FormerNames> formerNames;
 
-    private SbdDisk(BlockDevice device, SbdHeader header) {
+    private SbdDisk(BlockDevice device, SbdHeader header, Supplier<FormerNames> formerNames) {
+        this.formerNames = formerNames;
         this.device = device;
         this.header = header;
     }
 
     /** Opens a formatted device. */
     public static SbdDisk open(BlockDevice.Opener opener, Path path) throws IOException {
+        return open(opener, path, () -> FormerNames.NONE);
+    }
+
+    /** Opens a formatted device, on which a renamed node has the same slot under any of its names. */
+    public static SbdDisk open(BlockDevice.Opener opener, Path path, Supplier<FormerNames> formerNames)
+            throws IOException {
         var device = opener.open(path);
         try {
             var header = SbdHeader.read(device)
@@ -31,7 +41,7 @@ public final class SbdDisk implements Closeable {
                 throw new IOException("the %d slots of %s extend beyond its end; use a device of at least 4 MiB"
                         .formatted(header.slots(), path));
             }
-            return new SbdDisk(device, header);
+            return new SbdDisk(device, header, formerNames);
         } catch (IOException | RuntimeException failure) {
             device.close();
             throw failure;
@@ -70,13 +80,24 @@ public final class SbdDisk implements Closeable {
                 index, data.slice(2 * position * size, size), data.slice((2 * position + 1) * size, size));
     }
 
+    /** Returns whether two names are those of one node. */
+    public boolean isSameNode(String one, String other) {
+        var names = formerNames.get();
+        return names.current(one).equalsIgnoreCase(names.current(other));
+    }
+
+    /** Returns whether a slot has the current or a former name of a node. */
+    public boolean belongsTo(SbdSlot slot, String node) {
+        return slot.used() && isSameNode(slot.node(), node);
+    }
+
     /**
      * Finds a node's slot.
      *
      * @throws IOException also if the node has several, because sender and reader might then use different mailboxes
      */
     public Optional<SbdSlot> find(String node) throws IOException {
-        var found = slots().stream().filter(slot -> slot.belongsTo(node)).toList();
+        var found = slots().stream().filter(slot -> belongsTo(slot, node)).toList();
         if (found.size() > 1) {
             var numbers =
                     found.stream().map(slot -> String.valueOf(slot.index())).collect(Collectors.joining(" and "));

@@ -15,6 +15,11 @@ public record SbdSlot(int index, boolean used, String node, Optional<ReaderRecor
         return used && node.equalsIgnoreCase(name);
     }
 
+    /** Returns this slot with another name. */
+    public SbdSlot withNode(String name) {
+        return new SbdSlot(index, used, name, reader, message);
+    }
+
     /** Returns the reader's record if it is armed. */
     public Optional<ReaderRecord> armed() {
         return reader.filter(ReaderRecord::armed);

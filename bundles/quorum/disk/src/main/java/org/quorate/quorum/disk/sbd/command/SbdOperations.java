@@ -141,7 +141,7 @@ public final class SbdOperations implements OperationProvider {
                 ? node.device().orElseThrow(() -> failure("this node has no SBD device; add --device PATH"))
                 : path(device);
         return bounded(path, () -> {
-            try (var disk = SbdDisk.open(BlockDevice::open, path)) {
+            try (var disk = SbdDisk.open(BlockDevice::open, path, node::formerNames)) {
                 return action.on(disk);
             }
         });

@@ -3,6 +3,7 @@ package org.quorate.quorum.disk.sbd.fence;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.sbd.reader.Identity;
 import org.quorate.quorum.disk.sbd.reader.Peers.Peer;
 import org.quorate.quorum.disk.sbd.reader.ReaderStatus;
@@ -18,6 +19,11 @@ public record NodeView(SbdNode node) implements Sender.Host {
     @Override
     public Peer peer(String name) throws IOException {
         return node.peer(name);
+    }
+
+    @Override
+    public FormerNames formerNames() {
+        return node.formerNames();
     }
 
     @Override

@@ -107,11 +107,11 @@ public final class SbdAgent implements FenceAgent {
         };
     }
 
-    private static SbdDisk open(Map<String, String> parameters) throws IOException {
+    private SbdDisk open(Map<String, String> parameters) throws IOException {
         var device = parameters.getOrDefault("device", "");
         if (!device.matches("/\\P{Cntrl}+") || device.contains(",/")) {
             throw new IOException("the parameter 'device' is '" + device + "'; give the absolute path of one disk");
         }
-        return SbdDisk.open(BlockDevice::open, Path.of(device));
+        return SbdDisk.open(BlockDevice::open, Path.of(device), host::formerNames);
     }
 }

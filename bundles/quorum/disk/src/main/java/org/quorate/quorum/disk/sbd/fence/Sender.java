@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
 import org.quorate.quorum.disk.sbd.SbdDisk;
 import org.quorate.quorum.disk.sbd.SbdMessage;
@@ -39,6 +40,11 @@ public final class Sender {
 
         /** Returns the status of this node's reader; empty if it has none. */
         Optional<ReaderStatus> reader();
+
+        /** Returns the names that the nodes had before they were renamed. */
+        default FormerNames formerNames() {
+            return FormerNames.NONE;
+        }
 
         /** Waits for at least the given time. */
         default void sleep(Duration time) throws InterruptedException {
@@ -103,7 +109,8 @@ public final class Sender {
     void fence(String node, Command command, Duration timeout) throws IOException, InterruptedException {
         var self = host.identity().node();
         var slot = disk.require(node);
-        if (slot.belongsTo(self)) throw new IOException("a node cannot fence itself; correct the parameter 'plug'");
+        if (disk.belongsTo(slot, self))
+            throw new IOException("a node cannot fence itself; correct the parameter 'plug'");
         var own = disk.find(self).map(SbdSlot::message).orElse(SbdMessage.NONE);
         if (own.isPill()) {
             throw new IOException("this node has itself been sent %s; if it is healthy, run 'quorate sbd clear %s'"
@@ -172,7 +179,7 @@ public final class Sender {
      */
     void unfence(String node) throws IOException, InterruptedException {
         var self = host.identity();
-        if (!node.equalsIgnoreCase(self.node())) {
+        if (!disk.isSameNode(node, self.node())) {
             var slot = disk.require(node);
             if (slot.message().isPill()) disk.send(slot, SbdMessage.NONE);
             return;

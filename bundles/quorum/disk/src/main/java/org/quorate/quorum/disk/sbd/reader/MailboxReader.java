@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
 import org.quorate.quorum.disk.sbd.SbdDisk;
@@ -38,6 +39,11 @@ public final class MailboxReader {
 
         /** Returns whether a ring with more than half of the votes confirms this node as a member during the call. May block. */
         boolean hasMajority();
+
+        /** Returns the names that the nodes had before they were renamed. */
+        default FormerNames formerNames() {
+            return FormerNames.NONE;
+        }
 
         /** Returns monotonic time. */
         default long nanos() {
@@ -108,14 +114,15 @@ public final class MailboxReader {
     }
 
     private Duration attach() throws IOException {
-        var disk = SbdDisk.open(opener, path);
+        var disk = SbdDisk.open(opener, path, host::formerNames);
         try {
             var slot = disk.find(self.node());
             if (slot.isEmpty()) {
                 disk.claim(self.node());
                 return INTERVAL.multipliedBy(Math.max(1, disk.header().allocateSeconds()));
             }
-            resume(disk, slot.get());
+            // After a rename, the next record also replaces the name. Both are in one sector, and the mailbox stays.
+            resume(disk, slot.get().withNode(self.node()));
             return Duration.ZERO;
         } finally {
             if (guard == null) disk.close();
@@ -197,7 +204,7 @@ public final class MailboxReader {
         var ticket = feeder.ticket();
         var slot = read(running);
         var message = slot.message();
-        boolean owned = slot.belongsTo(self.node());
+        boolean owned = running.disk().belongsTo(slot, self.node());
         if (owned && running.record().mustObey(message)) {
             obey(message);
         } else if (!owned || (announced && !slot.reader().equals(Optional.of(running.record())))) {
@@ -225,11 +232,11 @@ public final class MailboxReader {
 
     /** A disk can return as a new device under the same path. It is accepted only with this reader's record. */
     private void reopen(Guard running) throws IOException {
-        var disk = SbdDisk.open(opener, path);
+        var disk = SbdDisk.open(opener, path, host::formerNames);
         var unused = disk;
         try {
             var slot = disk.slot(running.slot().index());
-            if (slot.belongsTo(self.node()) && slot.reader().equals(Optional.of(running.record()))) {
+            if (disk.belongsTo(slot, self.node()) && slot.reader().equals(Optional.of(running.record()))) {
                 guard = new Guard(disk, slot, running.record(), running.watchdog());
                 unused = running.disk();
             }
@@ -277,7 +284,7 @@ public final class MailboxReader {
     private boolean disarm(Guard running) throws IOException {
         feeder.forbidOutage();
         var disk = running.disk();
-        if (disk.slot(running.slot().index()).belongsTo(self.node())) {
+        if (disk.belongsTo(disk.slot(running.slot().index()), self.node())) {
             announced = false;
             disk.publish(running.slot(), running.record().withWatchdog(0, Duration.ZERO));
             var message = disk.slot(running.slot().index()).message();

@@ -27,6 +27,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.Designate;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.quorate.config.FormerNames;
 import org.quorate.config.KnownNodes;
 import org.quorate.events.EventLog;
 import org.quorate.health.Finding;
@@ -216,6 +217,11 @@ public final class SbdNode implements HealthCheck {
                 UUID.fromString(Files.readString(BOOT_ID).strip()));
     }
 
+    /** Returns the names that the nodes had before they were renamed. */
+    public FormerNames formerNames() {
+        return nodes.formerNames();
+    }
+
     /** Returns the reader's status; empty if no device is configured. Does not block. */
     public Optional<ReaderStatus> status() {
         if (device().isEmpty()) return Optional.empty();
@@ -231,12 +237,12 @@ public final class SbdNode implements HealthCheck {
     public Peers.Peer peer(String node) throws IOException {
         var known = cluster;
         if (known == null) throw new IOException("the cluster's status service is not available; try again");
-        return Peers.find(known, node);
+        return Peers.find(known, formerNames().current(node));
     }
 
     /** Returns the sequence number of this node's ring, if that ring leaves the other node no majority. May block. */
     public OptionalLong ringExcluding(String node) {
-        return ring().map(check -> check.excluding(node)).orElse(OptionalLong.empty());
+        return ring().map(check -> check.excluding(formerNames().current(node))).orElse(OptionalLong.empty());
     }
 
     private Optional<RingCheck> ring() {
@@ -272,6 +278,11 @@ public final class SbdNode implements HealthCheck {
         public boolean hasMajority() {
             return ring().filter(check -> Senders.awaitOutage(check.tree()) && check.hasMajority())
                     .isPresent();
+        }
+
+        @Override
+        public FormerNames formerNames() {
+            return nodes.formerNames();
         }
 
         private String watchdogOfHa() throws IOException {

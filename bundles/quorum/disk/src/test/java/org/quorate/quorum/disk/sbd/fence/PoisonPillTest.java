@@ -21,11 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.SbdDisk;
 import org.quorate.quorum.disk.sbd.SbdHeader;
 import org.quorate.quorum.disk.sbd.SbdMessage;
 import org.quorate.quorum.disk.sbd.SbdMessage.Command;
+import org.quorate.quorum.disk.sbd.SbdSlot;
 import org.quorate.quorum.disk.sbd.reader.Identity;
 import org.quorate.quorum.disk.sbd.reader.Peers.Peer;
 import org.quorate.quorum.disk.sbd.reader.ReaderStatus;
@@ -72,6 +74,26 @@ class PoisonPillTest implements Sender.Host {
         n2.restartProcess();
         assertThat(n2.status.state()).isEqualTo(State.FENCED);
         assertThat(n2.obeyed).isEmpty();
+        assertThat(run(ON, "n2")).isEqualTo(DONE);
+        assertThat(n2.run().status.state()).isEqualTo(State.ARMED);
+    }
+
+    @Override
+    public FormerNames formerNames() {
+        return n1.formerNames;
+    }
+
+    @Test
+    void aRenamedNodeKeepsItsSlotAndItsPill() throws Exception {
+        n1.formerNames = new FormerNames(Map.of("n2", "new"));
+        n2.formerNames = n1.formerNames;
+        assertThat(run(OFF, "new")).isEqualTo(DONE);
+        assertThat(n2.obeyed).containsExactly(Command.RESET);
+
+        n2.identity = new Identity("new", n2.identity.cluster(), n2.identity.boot());
+        n2.reboot();
+        assertThat(n2.status.state()).isEqualTo(State.FENCED);
+        assertThat(disk.slots()).filteredOn(SbdSlot::used).map(SbdSlot::node).containsExactly("n1", "new");
         assertThat(run(ON, "n2")).isEqualTo(DONE);
         assertThat(n2.run().status.state()).isEqualTo(State.ARMED);
     }

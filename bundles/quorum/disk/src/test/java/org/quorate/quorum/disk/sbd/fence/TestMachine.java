@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.quorate.config.FormerNames;
 import org.quorate.quorum.disk.io.BlockDevice;
 import org.quorate.quorum.disk.sbd.ReaderRecord;
 import org.quorate.quorum.disk.sbd.SbdMessage;
@@ -20,6 +21,7 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     final List<SbdMessage.Command> obeyed = new ArrayList<>();
     ReaderStatus status = new ReaderStatus(ReaderStatus.State.STARTING, "", "");
     Identity identity;
+    FormerNames formerNames = FormerNames.NONE;
     MailboxReader reader;
     int timeoutSeconds = 15;
     int feeds;
@@ -83,6 +85,11 @@ final class TestMachine implements MailboxReader.Host, Watchdog {
     @Override
     public void report(ReaderStatus next) {
         status = next;
+    }
+
+    @Override
+    public FormerNames formerNames() {
+        return formerNames;
     }
 
     @Override
