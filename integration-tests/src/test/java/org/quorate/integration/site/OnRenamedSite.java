@@ -3,10 +3,13 @@ package org.quorate.integration.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Starts a site whose second node has references of every kind, and a writing VM under HA. Each test continues with the names of the previous one. */
 abstract class OnRenamedSite extends OnSite {
+    static final String RECORD = "/etc/pve/priv/plugin-state/node-rename";
+    static final String CONFIGURED = "grep -q \"name: $new$\" /etc/pve/corosync.conf";
     private static final int STOPPED_GUESTS = 500;
 
     @SuppressWarnings("NullAway.Init")
@@ -39,6 +42,25 @@ abstract class OnRenamedSite extends OnSite {
 
     private static String process() {
         return site.node(2).run("pgrep -f '[q]emu-system'");
+    }
+
+    /** Kills the coordinator and the renamed node together when a condition holds, so the cluster also loses its quorum. */
+    void killAt(String next, Duration fenceDelay, Node observer, String condition) {
+        site.delayFencing(fenceDelay);
+        var killers = List.of(n1, n2).stream()
+                .map(node -> node.start("pid=$(systemctl show --value -p MainPID quorate)\n"
+                        + "until [ -e /share/%s ]; do sleep 0.02; done; kill -9 $pid".formatted(next)))
+                .toList();
+        var trigger =
+                observer.start("new=%s; until %s; do sleep 0.02; done; touch /share/$new".formatted(next, condition));
+        var command = "quorate cluster rename " + name + " " + next;
+        assertThat(n3.attempt(command).output()).contains("is now " + next);
+        assertThat(trigger.finish().exitCode()).isZero();
+        killers.forEach(killer -> assertThat(killer.finish().exitCode()).isZero());
+        site.awaitHealthy();
+        assertThat(n1.run(command)).contains("is now " + next);
+        assertRenamed(next);
+        assertUndisturbed();
     }
 
     void assertRenamed(String next) {
