@@ -70,6 +70,15 @@ record MemberMove(
      * @param links the numbers of the moved links, separated by spaces
      */
     String pending(String links) {
+        // A member that has not begun the trial, or has reverted it, has no pending change either.
+        boolean onTrial = configuration.isOnTrial();
+        var problems = pendingLinks(links);
+        return links.isEmpty() || (onTrial && configuration.isOnTrial())
+                ? problems
+                : "it does not use the new addresses";
+    }
+
+    private String pendingLinks(String links) {
         var change = control.pendingChange();
         if (change.isPresent() || !ReplicatedTrials.isInEffect(ring, configuration)) {
             return change.orElse("the ring does not use the new addresses");
